@@ -5,7 +5,7 @@
 
 import type { Item, LinkId } from '../base/step.ts';
 import { endpointAt, linkOf, otherSide } from './link-index.ts';
-import type { InFlight, LinkPart, MessageMatch, ResetReason, Side } from './network-state.ts';
+import type { InFlight, LinkPart, MessageMatch, MessageRule, ResetReason, Side } from './network-state.ts';
 import type { World } from './world.ts';
 
 /** `sender` and `receiver` are endpoints, `packet` is the packet's type, and `zxid` is -1 for a packet without one. */
@@ -17,8 +17,9 @@ interface AboutPacket {
   readonly zxid: number;
 }
 
-/** How a `hold` or a `delay` has caught a packet. */
+/** How a fault on packets has caught one. */
 export interface Catch {
+  readonly action: Exclude<MessageRule['action'], 'reset'>;
   /** Null for a fault on packets that were already in flight. */
   readonly rule: number | null;
   readonly match: MessageMatch;
@@ -26,7 +27,7 @@ export interface Catch {
   readonly nth: number;
   /** Whether this one uses the fault up. */
   readonly isLast: boolean;
-  /** Null for a hold. */
+  /** Null unless it's a delay. */
   readonly delayUs: number | null;
   /** The packet's number in its direction of the connection. */
   readonly n: number;
@@ -79,8 +80,8 @@ export function noteNetwork({ record }: World, note: NetworkNote): void {
 }
 
 /**
- * A hunt's drivers hear no notes, but their choices depend on which events have any. Their runs get this one only if
- * they're traced.
+ * Notes that a fault has caught a packet. A hunt's drivers hear no notes, but their choices depend on which events have
+ * any, so their runs get this one only if they're traced.
  */
 export function noteCatch(world: World, link: Readonly<LinkPart>, side: Side, packet: Item, how: Catch): void {
   const { cargoOf, driver, network } = world.config;
@@ -91,9 +92,14 @@ export function noteCatch(world: World, link: Readonly<LinkPart>, side: Side, pa
     type: 'packet-caught',
     ...where,
     ...how,
-    blocks: network.datagrams !== true,
+    blocks: makesLate(how) && network.datagrams !== true,
     cargo: cargoOf(world, link, packet),
   });
+}
+
+/** Whether the fault only makes its packet late. TCP can do that, but it never drops or duplicates one. */
+export function makesLate({ action }: Pick<Catch, 'action'>): boolean {
+  return action === 'hold' || action === 'delay';
 }
 
 /** Whether a caught packet is still late. It isn't if it waits for the network anyway. */
@@ -109,10 +115,11 @@ export function listBlockedPackets(world: World, note: CaughtNote): InFlight[] {
 
 function findCaught(
   world: World,
-  { link, side, n }: CaughtNote,
+  note: CaughtNote,
 ): { readonly items: readonly InFlight[]; readonly index: number } | null {
+  const { link, side, n } = note;
   const queue = linkOf(world, link)?.flows[side].queue;
-  if (queue === undefined) return null;
+  if (queue === undefined || !makesLate(note)) return null;
 
   const { items, head } = queue;
   for (let index = head; index < items.length; index++) {

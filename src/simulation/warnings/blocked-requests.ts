@@ -16,7 +16,7 @@ import { listBlockedPackets, type CaughtNote } from '../../kernel/network-note.t
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
-import { describeCaughtPacket } from '../../text/narration/caught-packets.ts';
+import { describePastCatch } from '../../text/narration/caught-packets.ts';
 import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import type { RunWarning } from './warning.ts';
 
@@ -51,10 +51,10 @@ export function causesClientTimeout(world: World, caught: CaughtNote): boolean {
   });
 }
 
-/** Call this in the event in which the line's client times out. */
+/** Returns the warning for a line whose client times out in the latest event. */
 export function blockedRequestWarning(ensemble: Ensemble, { text, place }: ScriptLine, caught: CaughtNote): RunWarning {
   const names = makeNameLookup(ensemble);
-  const cause = `the network had ${caught.delayUs === null ? 'held' : 'delayed'} ${describeCaughtPacket(caught, names)}`;
+  const cause = describePastCatch(caught, names);
   const advice = adviseOnBlockedRequest(caught, names.node(ensemble.world.record.node), names);
   const failure = `"${truncateText(text)}" failed with CONNECTIONLOSS, because ${cause}`;
   return {

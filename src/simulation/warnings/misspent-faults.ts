@@ -12,7 +12,7 @@ import { findWorkingQuorum, isRunning } from '../../ensemble/health.ts';
 import { cargoOf, findCargo, opensSession, type Cargo } from '../../ensemble/packet-cargo.ts';
 import { clientView } from '../../ensemble/views.ts';
 import { linkOf } from '../../kernel/link-index.ts';
-import { isBlocking, type CaughtNote } from '../../kernel/network-note.ts';
+import { isBlocking, makesLate, type CaughtNote } from '../../kernel/network-note.ts';
 import type { MessageRule } from '../../kernel/network-state.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
@@ -65,7 +65,7 @@ export const NO_FAULTS_WATCHED: FaultWatch = { armed: [], blockers: [], stuck: [
 const NOTICEABLE_US = 100_000;
 const SETTLE = 'wait: 100ms';
 
-/** Call this for each action of a script's line. */
+/** Returns the watch with the fault that this action arms, if any. Call it for each action of a script's line. */
 export function watchFault(
   watch: FaultWatch,
   scenario: Scenario,
@@ -102,7 +102,7 @@ export function watchFault(
   return { ...watch, armed: [...watch.armed, fault] };
 }
 
-/** Call this for each event. */
+/** Returns the watch after the latest event. Call it for each event. */
 export function followFaults(watch: FaultWatch, ensemble: Ensemble): FaultWatch {
   if (watch.armed.length + watch.blockers.length + watch.stuck.length === 0) return watch;
 
@@ -113,13 +113,13 @@ export function followFaults(watch: FaultWatch, ensemble: Ensemble): FaultWatch 
   return record.effect?.type === 'send' || record.notes.length > 0 ? followPacket(noted, ensemble) : noted;
 }
 
-/** A session that's still stuck when the run `isOver` counts too. */
+/** Returns the warnings so far. A session that's still stuck when the run `isOver` counts too. */
 export function misspentFaultWarnings({ warnings, stuck }: FaultWatch, isOver: boolean): RunWarning[] {
   return [...warnings, ...(isOver ? stuck.map(({ warning }) => warning) : [])];
 }
 
 function followNote(watch: FaultWatch, world: World, note: EventNote): FaultWatch {
-  if (note.type === 'packet-caught') {
+  if (note.type === 'packet-caught' && makesLate(note)) {
     const fault = watch.armed.find(({ id }) => id === note.rule);
     const { blockers } = watch;
     const isFirst = !blockers.some(
@@ -239,7 +239,7 @@ function findStuckSession(
   return [{ client: newcomer, since: world.now, blocker: found.note, warning }];
 }
 
-/** A script that holds up an election or a synchronization means to keep clients waiting. */
+/** Whether the packet is ordinary traffic. Holding up an election or a synchronization is meant to keep clients waiting. */
 function isBroadcast(note: CaughtNote): boolean {
   return cargoOf(note).txn !== undefined || note.packet === 'REQUEST' || note.packet === 'PING';
 }
@@ -278,7 +278,7 @@ function isAwaitable(ensemble: Ensemble, node: number): boolean {
   return isRunning(ensemble.world, node) && clientView(ensemble, node).state !== 'CLOSED' && canConnect(ensemble, node);
 }
 
-/** Which clients are late depends on the seed, so the advice names them all, and a whole group by its name. */
+/** Returns the clients' names, and a whole group's name for its members. Which of them are late depends on the seed. */
 function nameClients({ document }: Scenario, clients: readonly { readonly name: string }[]): string[] {
   const names = new Set(clients.map(({ name }) => name));
   const declared = document.clients ?? [];

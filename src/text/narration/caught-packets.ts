@@ -1,12 +1,9 @@
-/**
- * Narration for the packets that a `hold` or a `delay` catches. Unlike network.ts, which the page loads, it imports the
- * simulator.
- */
+/** Narration for the packets that a fault catches. Unlike network.ts, which the page loads, it imports the simulator. */
 
 import { truncateText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { cargoOf, type Cargo } from '../../ensemble/packet-cargo.ts';
-import type { CaughtNote } from '../../kernel/network-note.ts';
+import { makesLate, type CaughtNote } from '../../kernel/network-note.ts';
 import { timeSpanText } from '../time.ts';
 import { packetName } from './network.ts';
 import { operationText } from './operations.ts';
@@ -22,6 +19,13 @@ const FOLLOWER_KEYS: Readonly<Record<string, 'to' | 'from'>> = {
   PING: 'to',
   ACK: 'from',
 };
+
+const CATCH_VERBS = {
+  hold: { present: 'holds', past: 'held' },
+  delay: { present: 'delays', past: 'delayed' },
+  drop: { present: 'drops', past: 'dropped' },
+  duplicate: { present: 'duplicates', past: 'duplicated' },
+} as const;
 
 /** Returns a phrase such as `COMMIT 1.2 (create /x) from s3 to s1`. */
 export function describeCaughtPacket(note: CaughtNote, w: NameLookup): string {
@@ -43,10 +47,21 @@ function describeSubject(note: CaughtNote, w: NameLookup): string | null {
   return isAboutSession && client !== undefined && note.port === 'quorum' ? `${text} for ${w.node(client)}` : text;
 }
 
+/** Returns a clause such as `the network holds ACK 1.2 (create /x) from s1 to s3, and later packets wait behind it`. */
 export function describeCatch(note: CaughtNote, w: NameLookup): string {
-  const packet = describeCaughtPacket(note, w);
-  const deed = note.delayUs === null ? `holds ${packet}` : `delays ${packet} by ${timeSpanText(note.delayUs)}`;
-  return `the network ${deed}${note.blocks ? ', and later packets wait behind it' : ''}`;
+  const deed = `the network ${CATCH_VERBS[note.action].present} ${describeCaughtPacket(note, w)}${describeDelay(note)}`;
+  if (!makesLate(note)) return `${deed}, which can't happen on TCP`;
+
+  return note.blocks ? `${deed}, and later packets wait behind it` : deed;
+}
+
+/** Returns a clause such as `the network had held ACK 1.2 (create /x) from s1 to s3`. `others` follows the packet. */
+export function describePastCatch(note: CaughtNote, w: NameLookup, others = ''): string {
+  return `the network had ${CATCH_VERBS[note.action].past} ${describeCaughtPacket(note, w)}${others}${describeDelay(note)}`;
+}
+
+function describeDelay({ delayUs }: CaughtNote): string {
+  return delayUs === null ? '' : ` by ${timeSpanText(delayUs)}`;
 }
 
 /**
