@@ -149,17 +149,13 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
     if (why === 'own-name' || why === 'leader-name') return acted(run, 'dns');
     return !run.server(server).serving || run.server(server).currentEpoch < run.server(leader).currentEpoch;
   },
-  starved: ({ server }, run) =>
-    run.find('left-role', server).at(-1)!.note.why === 'leader-silent' ||
-    run.find('handler-closed').some(({ note }) => `s${note.sid}` === server && note.why.endsWith('timeout')),
-  caught: ({ packet, isHeld }, run) =>
+  caught: ({ deed }, run) =>
     run
       .find('packet-caught')
       .some(
         ({ note }) =>
-          packet.startsWith(note.packet) &&
-          packet.endsWith(`from ${run.nameOf(note.sender)} to ${run.nameOf(note.receiver)}`) &&
-          isHeld === (note.delayUs === null),
+          deed.startsWith(`the network had ${note.action === 'hold' ? 'held' : 'delayed'} ${note.packet}`) &&
+          deed.includes(`from ${run.nameOf(note.sender)} to ${run.nameOf(note.receiver)}`),
       ),
   deposed: ({ server, epoch }, run) =>
     leaders(run).includes(server) && run.find('established').at(-1)!.note.epoch > epoch,
@@ -333,10 +329,7 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
       .find('client-event', client)
       .filter(({ note }) => note.event.startsWith('Node') && [note.path, '/*'].includes(path)).length <= count,
   'no-watch': (facts, run) => watchesOf(run, facts).length === 0,
-  'undelivered-event': (facts, run) =>
-    isConnected(facts, run) &&
-    watchesOf(run, facts).length > 0 &&
-    (!facts.isHeld || acted(run, 'message-rule') || acted(run, 'packets')),
+  'undelivered-event': (facts, run) => isConnected(facts, run) && watchesOf(run, facts).length > 0,
   'no-such-watch': (_, run) => lastReply(run).error === 'NOWATCHER',
   'watch-refused': ({ client, request, error }, run) =>
     replies(run, client, request).some(({ note }) => note.error === error),

@@ -2,7 +2,7 @@
 // text and running it again.
 
 import { expect, test } from 'vitest';
-import { chainOf } from '../../src/explain/line/cause.ts';
+import { chainOf, describeCause } from '../../src/explain/line/cause.ts';
 import { concludeLine } from '../../src/explain/line/explain-line.ts';
 import { examineLine } from '../../src/explain/line/history.ts';
 import { replayFailedLine } from '../../src/explain/line/replays.ts';
@@ -23,6 +23,19 @@ await loadPrograms('program: app.ts');
  * silent leader, and a taken lock behind a fault.
  */
 const RARE_SEEDS = [5011, 5111, 5262, 5019];
+
+const NO_REPLAYS = {
+  sentences: [],
+  faults: [],
+  needed: [],
+  areRedundant: false,
+  shaping: [],
+  bugs: [],
+  isDecided: true,
+  isRace: false,
+  isComplete: true,
+};
+const TOO_EARLY = "the script didn't wait long enough";
 
 const resultsOf = (text: string) => runToEnd(openRun(parseScenario(text, 't'), {})).expectations;
 const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
@@ -58,7 +71,7 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
       ?.slice(1)
       .join('');
 
-    const { cause } = concludeLine(findings, { sentences: [], needed: [] });
+    const { cause } = concludeLine(findings, NO_REPLAYS);
     // After a failed request, "yet" is about the moment of that request.
     if (
       condition === undefined ||
@@ -75,11 +88,12 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
   expect(claims.length).toBeGreaterThan(0);
 });
 
-test("the replays' verdicts are true, and change no cause", () => {
+test("the replays' verdicts are true, and only add to the cause", () => {
   const claims = failures().flatMap(({ title, text, findings }) => {
     const replays = runToCompletion(replayFailedLine(parseScenario(text, 't'), {}, findings));
     const why = concludeLine(findings, replays);
-    expect(why.cause).toBe(concludeLine(findings, { sentences: [], needed: [] }).cause);
+    const recorded = describeCause(findings.account.cause, findings.outlook) ?? '';
+    expect((why.cause ?? '').toLowerCase()).toContain(recorded.toLowerCase().replace(TOO_EARLY, ''));
     return replays.faults.length === 0 ? [] : { title, wrong: listFalseClaims(text, why) };
   });
 

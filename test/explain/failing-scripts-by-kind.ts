@@ -16,7 +16,7 @@ export const ROWS_BY_KIND: readonly Row[] = [
     'a held event',
     'clients: [a, b]',
     'until: all serving, a: get -w /, {hold: {type: EVENT}, for: 4s}, b: set / 1, {until: a received NodeDataChanged /, within: 1s}',
-    'had sent NodeDataChanged / to a, but a `hold` fault',
+    'had sent NodeDataChanged / to a, but the network had held EVENT',
   ],
   [
     'too few events of several types',

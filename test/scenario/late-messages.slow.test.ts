@@ -217,7 +217,7 @@ test('the terminal and Story tell the caught packet, and Why? blames it', async 
   playTo(session, 2e6);
 
   expect(story).toContain(sentence);
-  expect(why).toContain(`s1 had lost its leader in a timeout, because the network had held ${packet}`);
+  expect(why).toContain(`s1 hadn't found the leader yet, after the network had held ${packet}`);
   expect(activeBranch(session).eventLog.live.steps.map(({ facts }) => facts)).toContainEqual({
     kind: 'event',
     sentence,
@@ -286,7 +286,7 @@ test('many catches share a line, but Why? names the one that mattered', async ()
 
   expect(story.split('the network delays')).toHaveLength(2);
   expect(story).toContain('it catches 8 more packets');
-  expect(why).toContain('because the network had delayed COMMIT 1.11 (create /x) from s3 to s1.');
+  expect(why).toContain('because the network had delayed COMMIT 1.11 (create /x) from s3 to s1 by 100 ms.');
 });
 
 test.for([
@@ -369,3 +369,38 @@ test('a fault that never fired names a later line that changed nothing', async (
   ]);
   expect(story.replaceAll(/\s+/g, ' ')).toContain(`Meanwhile, "${move}" changed nothing`);
 });
+
+test.for([
+  ['drop', 'drops'],
+  ['duplicate', 'duplicates'],
+])('a `%s` tells its hit once, and that TCP rules it out', async ([verb, deed]) => {
+  const fault = `${verb}: { type: PROPOSAL, to: s1, write: /x }`;
+  const out = await told([SERVING, 'until: alice, bob are connected', fault, 'alice: create /x', 'alice: create /y']);
+
+  expect(out).toContain(`The network ${deed} PROPOSAL 1.3 from s3 to s1`);
+  expect(out).toContain("can't happen on a real TCP connection");
+
+  const ping = await told([SERVING, `${verb}: { type: PING, to: s1, from: s3 }`, 'wait: 2s']);
+  expect(ping.split(`the network ${deed} PING from s3 to s1, which can't happen on TCP`)).toHaveLength(2);
+});
+
+test.for([
+  ['s3', 'kill: s3', 'until: alice is connecting'],
+  ['s1', 'stop: s1', 'until: alice is connecting'],
+  ['s1', 'restart: s1', 'until: alice is connecting'],
+  ['[s1, s2]', 'power-loss: leader', 'until: alice is connecting'],
+  ['s1', 'cut: alice <> s1', 'until: alice is connecting'],
+  ['[s1, s2]', 'kill: [s1, s2]', 'until: alice is connecting'],
+  ['s1', 'kill: s2', null],
+  ['s1', '{ pause: s1, for: 1s }', null],
+] as const)(
+  'a wait for a client of %s right after "%s" is warned about if it did nothing',
+  ([servers, fault, wait]) => {
+    const head = `clients: [{ name: alice, servers: ${servers} }]`;
+    const warningsWith = (...added: string[]) =>
+      play([SERVING, 'until: alice is connected', fault, ...added, 'until: alice is connected'], head).texts;
+
+    expect(warningsWith()).toEqual(wait === null ? [] : [expect.stringContaining(`Add "${wait}" before it`)]);
+    if (wait !== null) expect(warningsWith(wait)).toEqual([]);
+  },
+);

@@ -55,10 +55,19 @@ export function faultsOn({ evidence }: Scene, node: number, kinds: readonly Faul
   return active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : []));
 }
 
-/** The latest action of one of these types up to an event, as a list of at most one event. */
-export function lastFault({ evidence }: Scene, types: readonly Action['type'][], upTo: number): number[] {
+/**
+ * The latest action of one of these types up to an event, as a list of at most one event. With `node`, only on that
+ * one.
+ */
+export function lastFault(
+  { evidence }: Scene,
+  types: readonly Action['type'][],
+  upTo: number,
+  node?: number,
+): number[] {
+  const isOnNode = (action: Action): boolean => node === undefined || ('node' in action && action.node === node);
   const snapshot = evidence.faultSnapshots.findLast(
-    ({ event, action }) => event <= upTo && action !== null && types.includes(action.type),
+    ({ event, action }) => event <= upTo && action !== null && types.includes(action.type) && isOnNode(action),
   );
   return snapshot === undefined ? [] : [snapshot.event];
 }
@@ -98,7 +107,7 @@ export function faultsAmong(scene: Scene, nodes: readonly number[], since = 0): 
   return steps.map((step) => (active.includes(step.event) ? decisive(step) : step));
 }
 
-/** New settings outlast the restart that brings them. */
+/** Whether it's a restart with new settings, which outlast it. */
 function changesSettings(note: EventNote): boolean {
   return note.type === 'acted' && note.action.type === 'restart' && listWrittenSettings(note.action).length > 0;
 }

@@ -1,6 +1,6 @@
 /**
- * A cause as data: the facts that it states, and the faults behind them. It comes from the run's record alone, and no
- * replay changes it.
+ * A cause as data: the facts that it states, and the faults behind them. It comes from the run's record alone. A
+ * replay can only add to its sentence.
  */
 
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -51,12 +51,12 @@ export function chainOf(cause: Cause | null): Cause[] {
   return cause === null ? [] : [cause, ...chainOf(cause.because)];
 }
 
-/** Returns a clause; null if there's nothing to say. */
-export function describeCause(cause: Cause | null, outlook: Outlook): string | null {
-  if (cause === null) return null;
+/** Returns a clause; null if there's nothing to say. `root` is the reason for the last cause of the chain. */
+export function describeCause(cause: Cause | null, outlook: Outlook, root: string | null = null): string | null {
+  if (cause === null) return root;
   const leftUs = outlook.get(cause) ?? null;
   return describeFacts(cause, {
-    because: describeCause(cause.because, outlook),
+    because: describeCause(cause.because, outlook, root),
     leftUs,
     yet: leftUs === null ? '' : ' yet',
   });

@@ -216,7 +216,8 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
   }
 
   if (loss !== undefined && loss.reason.why !== 'left-quorum') {
-    return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames: loss.faults })), steps };
+    const blames = loss.reason.why === 'restarted' ? lastFault(scene, ['restart'], event, server) : loss.faults;
+    return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames })), steps };
   }
 
   const blocked = loss === undefined ? explainClientTimeout(scene, event) : null;
@@ -238,8 +239,8 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
 }
 
 /**
- * An election that follows a server's leaving didn't cause it, so only a lasting obstacle counts. Otherwise, the trace
- * names the fault.
+ * Why a client's server left the quorum. An election that follows didn't cause that, so only a lasting obstacle counts.
+ * Otherwise, the trace names the fault.
  */
 function explainLeaving(
   ends: { client: string; server: string },

@@ -12,10 +12,11 @@ import { timeSpanText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplanationStep } from '../steps/explanation.ts';
 import { decisive } from './account.ts';
-import { causeOf, chainOf, describeCause } from './cause.ts';
+import { chainOf, describeCause } from './cause.ts';
 import { examineLine, type LineFindings } from './history.ts';
 import { replayFailedLine, type LineReplays } from './replays.ts';
 import { shortenHistory } from './shorten.ts';
+import { stateCause } from './state-cause.ts';
 import { describeRunLimit } from './wordings/lines.ts';
 
 /** Plain data, so it can cross a thread. Control characters are escaped. */
@@ -46,35 +47,20 @@ export function* explainLine(
   return findings && concludeLine(findings, yield* replayFailedLine(scenario, options, findings, eventsMax));
 }
 
-export function concludeLine(
-  findings: LineFindings,
-  { needed, sentences }: Pick<LineReplays, 'needed' | 'sentences'>,
-): LineHistory {
-  const {
-    event,
-    at,
-    line,
-    place,
-    mismatch,
-    times,
-    others,
-    account,
-    outlook,
-    lateUs,
-    runLimit,
-    state,
-    faultSteps,
-    capitalize,
-  } = findings;
+export function concludeLine(findings: LineFindings, replays: LineReplays): LineHistory {
+  const { event, at, line, place, mismatch, times, others, account, lateUs, runLimit, state, faultSteps, capitalize } =
+    findings;
 
-  const fallback = lateUs === null ? null : causeOf('too-early', {});
-  const cause = describeCause(account.cause, outlook) ?? describeCause(fallback, outlook);
+  const cause = stateCause(findings, replays);
+  const needed = replays.needed.flatMap(({ actions }) => actions.map((action) => action.event));
 
   // A fault that the answer mentions is in its history, unless that's a program's steps, which a grade shares.
   const mentioned = [...needed, ...chainOf(account.cause).flatMap(({ blames }) => blames)];
   const faults = faultSteps.filter((step) => mentioned.includes(step.event)).map(decisive);
   const history = findings.calls.length > 0 ? listCalls(findings.calls) : shortenHistory([...account.steps, ...faults]);
 
+  // A fault alone doesn't say what it did to the ensemble.
+  const isUnexplained = lateUs === null && describeCause(account.cause, findings.outlook) === null;
   const remarks = [
     ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
     ...(lateUs === null
@@ -83,9 +69,9 @@ export function concludeLine(
           `With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, ${nameLine(place)} would have passed.`,
         ]),
     ...(runLimit === null || lateUs === null ? [] : [`The run ended first, because ${describeRunLimit(runLimit)}.`]),
-    ...(cause === null ? state : []),
+    ...(cause === null || isUnexplained ? state : []),
     ...findings.packetAdvice,
-    ...sentences,
+    ...replays.sentences,
   ];
 
   return {
@@ -102,7 +88,7 @@ export function concludeLine(
   };
 }
 
-/** The last of a program's steps is the failed line itself. */
+/** Returns a program's steps as a history. The last one is left out, since it's the failed line itself. */
 function listCalls(calls: readonly ExplanationStep[]): Pick<LineHistory, 'steps' | 'omitted'> {
   const told = calls
     .slice(0, -1)

@@ -7,6 +7,7 @@ import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import { nameLine } from '../../base/place.ts';
 import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';
+import type { FaultAction } from '../../view/live/fault-actions.ts';
 import { findFaultlessSeed, openFaultReplayer } from '../replay/needed-faults.ts';
 import { isScriptLine, type Origin } from '../replay/replay.ts';
 import type { ChangedRun, Doubt, Inquiry, Replayer } from '../replay/replayer.ts';
@@ -21,13 +22,18 @@ export interface Candidate {
   readonly label: string;
   readonly origins: readonly Origin[];
   /** Empty for a line that did nothing, such as a second `kill`. It may take the place of a fault that's left out. */
-  readonly events: readonly number[];
+  readonly actions: readonly FaultAction[];
+  readonly isChaos: boolean;
 }
 
 export interface FaultVerdicts {
   readonly candidates: readonly Candidate[];
   /** The line passes without any one of these, or else without all of them together. */
   readonly needed: readonly Candidate[];
+  /** Whether each of the needed faults would have been enough. */
+  readonly areRedundant: boolean;
+  /** The line fails without any one of these too, but finds something else. */
+  readonly shaping: readonly Candidate[];
   /** Continues "line 9". Null if the replays prove nothing. */
   readonly clause: string | null;
   /** Another seed with which the line fails without any fault. */
@@ -43,16 +49,25 @@ export function* findFaultVerdicts(
   if (typeof replayer === 'string') return replayer;
 
   const candidates = listCandidates(replayer, findings);
-  const undecided = { candidates, needed: [], clause: null, faultlessSeed: undefined };
+  const undecided = {
+    candidates,
+    needed: [],
+    areRedundant: false,
+    shaping: [],
+    clause: null,
+    faultlessSeed: undefined,
+  };
   if (replayer.log.suspects.length === 0) return undecided;
 
   const faultless = yield* replayWithout(replayer, candidates);
   if (faultless === 'budget') return faultless;
 
   const singles = new Map<Candidate, Replay>();
-  for (const candidate of candidates.filter(({ events }) => events.length > 0)) {
+  const shaping: Candidate[] = [];
+  for (const candidate of candidates.filter(({ actions }) => actions.length > 0)) {
     const replay: Replay | Doubt = candidates.length === 1 ? faultless : yield* replayWithout(replayer, [candidate]);
     if (replay === 'budget') return replay;
+    if (failsOtherwise(replay)) shaping.push(candidate);
     if (passes(replay)) singles.set(candidate, replay);
   }
 
@@ -61,8 +76,10 @@ export function* findFaultVerdicts(
   if (typeof verdict === 'string') return verdict;
 
   const origins = candidates.flatMap((each) => each.origins);
-  const faultlessSeed = passes(faultless) ? yield* findFaultlessSeed(inquiry, replayer, origins, seed) : undefined;
-  return { ...undecided, ...verdict, faultlessSeed };
+  const faultlessSeed = passes(faultless)
+    ? yield* findFaultlessSeed(inquiry, replayer, origins, seed, ({ failsEarlier }) => !failsEarlier)
+    : undefined;
+  return { ...undecided, ...verdict, areRedundant: singles.size === 0, shaping, faultlessSeed };
 }
 
 type Verdict = Pick<FaultVerdicts, 'needed' | 'clause'>;
@@ -74,7 +91,10 @@ function describeSingles(singles: ReadonlyMap<Candidate, Replay>): Verdict {
   return { needed, clause: `passes without ${subject}${describeTiming([...singles.values()])}` };
 }
 
-/** For a line that no single fault decides. If it passes without all of them, this puts back each one that it can. */
+/**
+ * Returns the verdict on a line that no single fault decides. If it passes without all of them, this puts back each one
+ * that it can.
+ */
 function* findJointVerdict(
   replayer: Replayer<LineOutcome>,
   candidates: readonly Candidate[],
@@ -83,8 +103,10 @@ function* findJointVerdict(
 ): Generator<void, Verdict | Doubt> {
   if (typeof faultless === 'string') return faultless;
 
-  const { verdict, found } = faultless.outcome;
-  if (verdict === 'unmeasured') return { needed: [], clause: null };
+  const { verdict, found, failsEarlier } = faultless.outcome;
+  // A script that has already gone wrong says nothing about this line.
+  const hasGoneWrong = failsEarlier && verdict !== 'passes';
+  if (verdict === 'unmeasured' || hasGoneWrong) return { needed: [], clause: null };
 
   if (verdict !== 'passes') {
     const without = faultless.hasFaults ? joinFirstFew(candidates.map(({ label }) => label)) : 'any fault';
@@ -117,7 +139,8 @@ function listCandidates({ log }: Replayer<LineOutcome>, { place }: LineFindings)
   const faults = log.suspects.map((suspect) => ({
     label: labelOf(suspect),
     origins: suspect.origins,
-    events: suspect.actions.map(({ event }) => event),
+    actions: suspect.actions,
+    isChaos: suspect.isChaos,
   }));
 
   const idle = listIdleFaults(log)
@@ -125,7 +148,12 @@ function listCandidates({ log }: Replayer<LineOutcome>, { place }: LineFindings)
     .filter((line) => !isSamePlace(line.place, place) && !faults.some(({ origins }) => origins.includes(line)));
   return [
     ...faults,
-    ...idle.map((line) => ({ label: `${nameLine(line.place)} (${line.verb})`, origins: [line], events: [] })),
+    ...idle.map((line) => ({
+      label: `${nameLine(line.place)} (${line.verb})`,
+      origins: [line],
+      actions: [],
+      isChaos: false,
+    })),
   ];
 }
 
@@ -143,6 +171,10 @@ function replayWithout({ replay }: Replayer<LineOutcome>, some: readonly Candida
 
 function passes(replay: Replay | Doubt): replay is Replay & { readonly outcome: { readonly verdict: 'passes' } } {
   return typeof replay !== 'string' && replay.outcome.verdict === 'passes';
+}
+
+function failsOtherwise(replay: Replay | Doubt): boolean {
+  return typeof replay !== 'string' && replay.outcome.verdict === 'fails-otherwise' && !replay.outcome.failsEarlier;
 }
 
 /** What the replays kept that deleting the lines wouldn't. */

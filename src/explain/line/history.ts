@@ -42,6 +42,7 @@ import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
 import { accountForConnection } from './connection.ts';
 import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
+import { describeDeed, listLastingFaults, type Deed, type NeededFault } from './fault-deeds.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findProgramSymptom, hasRelevantCall } from './program-symptom.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
@@ -69,6 +70,9 @@ export interface LineFindings extends Moment, LineFailure {
   readonly state: readonly string[];
   /** A step for every fault and repair. */
   readonly faultSteps: readonly CausalStep[];
+  /** Says what a fault had done by then. */
+  readonly deedOf: (fault: NeededFault) => Deed | null;
+  readonly hasLastingFault: boolean;
   /** Whether any fault was injected before the failure. */
   readonly hasFaults: boolean;
   /** The other lines that failed. */
@@ -99,7 +103,7 @@ interface Failure extends Readonly<Turn> {
 
 const MOMENTARY: readonly Condition['is'][] = ['did', 'noted', 'new-owner', 'in-flight'];
 
-/** `results` must come from a run of the same scenario with the same options. Returns null if no line failed. */
+/** Returns null if no line failed. `results` must come from a run of the same scenario with the same options. */
 export function* examineLine(
   scenario: Scenario,
   options: RunOptions,
@@ -175,6 +179,8 @@ export function* examineLine(
     runLimit: isCutShort ? limitOf(run) : null,
     state: describeState(simulation),
     faultSteps: withoutAnnouncements(scene, faultsAmong(scene, everyone)),
+    deedOf: (fault) => describeDeed(scene, fault),
+    hasLastingFault: listLastingFaults(scene).length > 0,
     hasFaults: hasFaults(),
     others: summarizeOtherFailures(others),
     capitalize: (sentence) => capitalizeSentence(sentence, scene),
@@ -210,7 +216,7 @@ function openRecordedRun(scenario: Scenario, options: RunOptions, place: SourceL
   return { run, simulation, record, measured, timeouts, turn, hasFaults: () => hasFaults };
 }
 
-/** A limit on a count would also parse as a condition on a server's metric. */
+/** Returns the conditions among the texts. A limit on a count would also parse as one, on a server's metric. */
 function parseStateConditions(texts: readonly string[], scenario: Scenario): Condition[] {
   return texts.flatMap((text) => (parseLimit(text, scenario) === null ? (parseCondition(text) ?? []) : []));
 }
@@ -322,7 +328,7 @@ function diagnoseRequest(
   };
 }
 
-/** For a pattern of notes, or an action that found no target. */
+/** Explains a pattern of notes, or an action that found no target. */
 function accountForOther(scene: Scene, { entry, line }: Failure): Account {
   const { ensemble } = scene;
   const isUnmatched = notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'nobody');

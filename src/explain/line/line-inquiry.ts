@@ -5,6 +5,7 @@ import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
 import { makeLineObserver } from '../../simulation/line-observer.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import { openRun, type Run } from '../../simulation/run-scenario.ts';
 import { defaultEndOf } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
@@ -24,6 +25,8 @@ export interface LineOutcome {
   readonly found: string | null;
   /** Whether the script alone would have ended the replay noticeably sooner. */
   readonly isExtended: boolean;
+  /** Whether an earlier line of the script failed. It passed in the actual run, whose first failure is this line. */
+  readonly failsEarlier: boolean;
 }
 
 const NOTICEABLE_US = 100_000;
@@ -68,21 +71,25 @@ function makeLinePlayer(run: Run, { place, checkedAt, isMeasured }: LineFindings
     const end = defaultEndOf(simulation.monitor.outcome);
     actualEnd ??= Math.min(checkedAt, end);
     const isExtended = isAtDefaultEnd && actualEnd - end > NOTICEABLE_US;
-    if (failure === null) return { verdict: 'passes', found: null, isExtended };
+    const [first] = simulation.monitor.outcome.decided.filter(
+      (each) => failsRun(each) && expectationAt(scenario, each.place) === undefined,
+    );
+    const course = { isExtended, failsEarlier: first !== undefined && !isSamePlace(first.place, place) };
+    if (failure === null) return { verdict: 'passes', found: null, ...course };
 
     const { found } = failure;
     if (measured.some((line) => observer.progress.get(line)?.status !== 'done')) {
-      return { verdict: 'unmeasured', found, isExtended };
+      return { verdict: 'unmeasured', found, ...course };
     }
 
     // A figure is quoted, so it may differ.
     const finding = isMeasured ? '' : withoutServerLabels(found);
     actualFinding ??= finding;
-    return { verdict: finding === actualFinding ? 'fails' : 'fails-otherwise', found, isExtended };
+    return { verdict: finding === actualFinding ? 'fails' : 'fails-otherwise', found, ...course };
   };
 }
 
-/** Leaves out which server had which state, since that varies with the seed. Anything else may be data. */
+/** Returns the finding without which server had which state, since that varies with the seed. Anything else may be data. */
 function withoutServerLabels(found: string): string {
   const states = found.split('; ').map((state) => state.replace(/^s\d+: /, ''));
   return [...new Set(states)].sort(compareText).join();
@@ -94,7 +101,7 @@ function listMeasuredLines(scenario: Scenario, place: SourceLocation): ScriptLin
   return scenario.lines.filter(({ measure }) => measure !== undefined && names.includes(measure));
 }
 
-/** Makes one suspect of each line, except the one that failed. */
+/** Returns one suspect for each line, except the one that failed. It has the actions of the line's first and last turns. */
 function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed: SourceLocation): Suspect[] {
   const grouped: Suspect[] = [];
   for (const suspect of suspects) {
@@ -103,7 +110,13 @@ function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed:
     if (turns.some(({ place }) => isSamePlace(place, failed))) continue;
     if (grouped.some(({ origins }) => turns.some((line) => origins.includes(line)))) continue;
 
-    grouped.push({ ...suspect, origins: [...new Set([...suspect.origins, ...turns])] });
+    const lastTurn = suspects.findLast(({ origins }) => turns.some((line) => origins.includes(line)));
+    const later = lastTurn === undefined || lastTurn === suspect ? [] : lastTurn.actions;
+    grouped.push({
+      ...suspect,
+      actions: [...suspect.actions, ...later],
+      origins: [...new Set([...suspect.origins, ...turns])],
+    });
   }
   return grouped;
 }

@@ -68,7 +68,7 @@ export function makeLineRecord(): LineRecord {
     evidence,
     commits,
     requests,
-    catches: { all: [], blocking: [], timeouts: [], clientBlockers: new Map() },
+    catches: { all: [], blocking: [], clientBlockers: new Map() },
     owners: new Map(),
     failedConnects: [],
     watchNotes: [],

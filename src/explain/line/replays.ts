@@ -21,12 +21,14 @@ import { findFaultVerdicts, type FaultVerdicts } from './fault-verdicts.ts';
 import type { LineFindings } from './history.ts';
 import { inquireIntoLine } from './line-inquiry.ts';
 
-export interface LineReplays {
+export interface LineReplays extends Pick<FaultVerdicts, 'needed' | 'areRedundant' | 'shaping'> {
   readonly sentences: readonly string[];
   /** The faults in question. It's `isNeeded` if the line passes without it, or without it and the other needed ones. */
   readonly faults: readonly { readonly label: string; readonly event: number; readonly isNeeded: boolean }[];
-  /** The events of the needed faults. */
-  readonly needed: readonly number[];
+  /** False if the replays couldn't tell which faults were needed. */
+  readonly isDecided: boolean;
+  /** Whether the line also fails without any fault with another seed, so that a fault may only have tipped a race. */
+  readonly isRace: boolean;
   /** The line passes with all fixes, and fails with only these bugs. */
   readonly bugs: readonly string[];
   /** False if some replays would have taken too long. */
@@ -39,10 +41,12 @@ interface LineBugs {
   readonly bugFreeSeed?: string;
 }
 
+const NO_VERDICTS = { faults: [], needed: [], areRedundant: false, shaping: [], isRace: false } as const;
+
 /** About a second's worth, for an answer that the user didn't ask to wait for. */
 export const QUICK_EVENTS_MAX = 100_000;
 
-/** With `eventsMax`, the caller says what to do if that's too few. */
+/** Returns what the replays show. With `eventsMax`, the caller says what to do if that's too few. */
 export function* replayFailedLine(
   scenario: Scenario,
   options: RunOptions,
@@ -69,10 +73,10 @@ export function* replayFailedLine(
     if (faults !== null && !isCallersLimit) {
       sentences.push(`Zablab can’t tell which faults were needed, because ${DOUBTS[faults]}.`);
     }
-    return { sentences, needed: [], faults: [], bugs, isComplete };
+    return { sentences, ...NO_VERDICTS, isDecided: faults === null, bugs, isComplete };
   }
 
-  const { candidates, needed, clause, faultlessSeed } = faults;
+  const { candidates, needed, areRedundant, shaping, clause, faultlessSeed } = faults;
   if (faultlessSeed !== undefined) {
     sentences.push(`${subject} also fails without any fault, with seed ${faultlessSeed}.`);
   }
@@ -81,9 +85,13 @@ export function* replayFailedLine(
 
   return {
     sentences,
-    needed: needed.flatMap(({ events }) => events),
+    needed,
+    areRedundant,
+    shaping,
+    isDecided: true,
+    isRace: faultlessSeed !== undefined,
     faults: candidates.flatMap((each) =>
-      each.events.slice(0, 1).map((event) => ({ label: each.label, event, isNeeded: needed.includes(each) })),
+      each.actions.slice(0, 1).map(({ event }) => ({ label: each.label, event, isNeeded: needed.includes(each) })),
     ),
     bugs,
     isComplete,
@@ -100,7 +108,7 @@ function* findLineFaults(
   return yield* findFaultVerdicts(inquireIntoLine(source, findings, budget), findings, seed);
 }
 
-/** Null if the budget doesn't allow to find out. */
+/** Returns the bugs that the line fails with; null if the budget is too small to find out. */
 function* findLineBugs(
   run: Run,
   options: RunOptions,
@@ -163,7 +171,7 @@ function* replayLine(
   return isSamePlace(first.place, place) ? 'fails-first' : 'fails-later';
 }
 
-/** Servers, times, and values vary with the seed, but another error code makes it another failure. */
+/** Returns a failure's error codes. Servers, times, and values vary with the seed, but another code is another failure. */
 function errorsIn({ mismatch }: LineFailure): string {
   const words: readonly string[] = mismatch.match(/[A-Z]+/g) ?? [];
   return RESULT_NAMES.filter((name) => words.includes(name)).join();

@@ -22,7 +22,6 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, type Account } from './account.ts';
-import { explainStarvation } from './caught-packets.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
 import type { Stop } from './wordings/servers.ts';
@@ -93,7 +92,7 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
   );
 }
 
-/** Enough servers are in contact, so either something else is in their way, or it's a matter of time. */
+/** Why there's no leader, although enough servers are in contact: something is in their way, or it's a matter of time. */
 function explainVacancy(scene: Scene, running: readonly ServerHandle[], subject?: ServerHandle): Cause | null {
   const { ensemble } = scene;
   const unnoticed = [subject, ...listVoters(ensemble, running)]
@@ -140,7 +139,7 @@ function explainFullDisks(scene: Scene, running: readonly ServerHandle[]): Cause
   );
 }
 
-/** A leader that falls silent, instead of closing its connections, is missed only after syncLimit. */
+/** Why a learner still follows a leader that's gone, or null. A silent leader is missed only after syncLimit. */
 function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle): Cause | null {
   const { ensemble } = scene;
   const { world } = ensemble;
@@ -159,7 +158,7 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   return causeOf('silent-leader', facts, { blames, prospect: untilRoleEnds(ensemble, node) });
 }
 
-/** Since the last fault or repair, a server has won elections without ever getting to lead. */
+/** Why a server that has won elections since the last fault or repair never got to lead; null if there's none. */
 function explainFailedTerms(scene: Scene): Cause | null {
   const wins = findNotes(scene, 'elected');
   const established = findNotes(scene, 'established').at(-1)?.event ?? 0;
@@ -276,10 +275,6 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
     return null;
   }
 
-  const departures = findNotes(scene, 'left-role', node).map(({ event }) => event);
-  const starved = explainStarvation(scene, node, [departures.at(-2) ?? 0, departures.at(-1) ?? 0]);
-  if (starved !== null) return starved;
-
   const prospect: Prospect = { from: ensemble, isOver: (later) => serverView(later, node).serving };
   return causeOf('outsider', { ...facts, ...findRepeatedFailure(scene, node) }, { prospect });
 }
@@ -297,7 +292,7 @@ function findRepeatedFailure(scene: Scene, node: number): { readonly failure: st
   return last !== undefined && before?.note.why === last.note.why ? { failure: describeLeaving(last.note) } : null;
 }
 
-/** A server that can reach no other stays outside, whatever the rest of them do. */
+/** Returns a cause if the server can reach no other. It then stays outside, whatever the rest of them do. */
 function explainLoneliness(scene: Scene, { name, node }: ServerHandle): Cause | null {
   const { ensemble } = scene;
   const others = currentServers(ensemble).filter((each) => each.node !== node);
@@ -306,7 +301,7 @@ function explainLoneliness(scene: Scene, { name, node }: ServerHandle): Cause | 
 }
 
 /**
- * For a line that needs a leader, or needs these servers to work with one. Their own trouble comes first, since a
+ * Explains a line that needs a leader, or needs these servers to work with one. Their own trouble comes first, since a
  * leader wouldn't end it.
  */
 export function accountForOutage(scene: Scene, unmet: readonly number[] = []): Account {
@@ -324,7 +319,7 @@ export function listFellowVoters({ ensemble }: Scene, node: number): string[] | 
   return members.some((each) => each.node === node) ? listVoters(ensemble, members).map(({ name }) => name) : null;
 }
 
-/** For a line that needs another leader, or only needs this one to step down. */
+/** Explains a line that needs another leader, or only needs this one to step down. */
 export function accountForLastingLeader(scene: Scene, needsSuccessor = true): Account {
   const { ensemble } = scene;
   const leader = establishedLeader(ensemble);
@@ -341,7 +336,7 @@ export function accountForLastingLeader(scene: Scene, needsSuccessor = true): Ac
   return { cause: isRunning(ensemble.world, node) ? unaware : causeOf('paused-leader', { server }), steps };
 }
 
-/** For a line that needs `wanted` to lead. */
+/** Explains a line that needs `wanted` to lead. */
 export function accountForElection(scene: Scene, wanted: number): Account {
   const { ensemble, names } = scene;
   const leader = findWorkingQuorum(ensemble)?.leader;

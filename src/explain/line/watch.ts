@@ -8,6 +8,7 @@ import type { Condition } from '../../scenario/condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
+import { explainBlockedPacket } from './caught-packets.ts';
 import { causeOf, type Cause } from './cause.ts';
 import {
   isInternal,
@@ -342,15 +343,17 @@ function accountForDelivery(scene: Scene, node: number, wanted: Received, isChan
 }
 
 /** Returns the event that the server has sent and the network still has; null if there's none. */
-function explainUndelivered({ ensemble, names }: Scene, server: number, node: number, wanted: Received): Cause | null {
-  for (const { packet, entry } of findPackets(ensemble.world, { from: server, to: node, packet: 'EVENT' })) {
+function explainUndelivered(scene: Scene, server: number, node: number, wanted: Received): Cause | null {
+  const { ensemble, names } = scene;
+  for (const { packet } of findPackets(ensemble.world, { from: server, to: node, packet: 'EVENT' })) {
     if (!('event' in packet && 'path' in packet) || packet.event !== wanted.event) continue;
 
     const path = String(packet.path);
     if (!matchesPath(wanted.path, path)) continue;
 
     const ends = { client: names.node(node), server: names.node(server) };
-    return causeOf('undelivered-event', { ...ends, watchEvent: wanted.event, path, isHeld: entry.held === 'rule' });
+    const because = explainBlockedPacket(scene, node, (each) => each === packet);
+    return causeOf('undelivered-event', { ...ends, watchEvent: wanted.event, path }, { because });
   }
 
   return null;

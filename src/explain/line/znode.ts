@@ -1,6 +1,7 @@
 /** Explains why a znode is missing, exists, or has its data. */
 
 import { notesOf } from '../../actions/note.ts';
+import type { Item } from '../../base/step.ts';
 import { closestMatch, truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -15,7 +16,7 @@ import { requestOf } from '../../view/record/requests.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
 import { decisive, faultsAmong, stepOf, withSteps, type Account } from './account.ts';
-import { explainBlockedCommit } from './caught-packets.ts';
+import { explainBlockedPacket } from './caught-packets.ts';
 import { causeOf, type Cause, type Facts } from './cause.ts';
 import {
   attemptStep,
@@ -50,7 +51,10 @@ export function committedView(scene: Scene): Viewpoint {
   return { ...scene, zxid: Infinity, call: -1 };
 }
 
-/** It includes those that were rolled back, since a tree without them needs explaining. */
+/**
+ * Returns the committed changes that the viewpoint's server has applied. It includes those that were rolled back, since
+ * a tree without them needs explaining.
+ */
 export function visibleChanges(view: Viewpoint, isWanted: PathTest): Change[] {
   return listChanges(view, isWanted).filter(
     ({ isCommitted, txn, rollback }) => isCommitted && (txn.zxid <= view.zxid || rollback !== undefined),
@@ -105,13 +109,16 @@ export function accountForLag(
   return { cause: causeOf('unapplied', facts, { because, prospect: { from: ensemble, isOver } }), steps };
 }
 
-/** An outage explains nothing if the commit could still have reached the server. */
+/** Why a server hasn't received a commit, or null. An outage explains nothing if the commit could still have reached it. */
 function explainLag(scene: Scene, server: number, { node: committer, txn }: Change): Cause | null {
   const { ensemble } = scene;
   const isListening = (node: number): boolean =>
     serverView(ensemble, node).serving && !serverView(ensemble, node).paused;
   const isInContact = [server, committer].every(isListening) && canRoundTrip(ensemble.world, server, committer);
-  return isInContact ? explainBlockedCommit(scene, server, txn.zxid) : explainOutage(scene, server);
+  if (!isInContact) return explainOutage(scene, server);
+
+  const isCommit = ({ type, zxid }: Item): boolean => zxid === txn.zxid && /^(COMMIT|INFORM)/.test(type);
+  return explainBlockedPacket(scene, server, isCommit);
 }
 
 export function accountForMissing(view: Viewpoint, path: string): Account {
@@ -138,7 +145,7 @@ export function accountForMissing(view: Viewpoint, path: string): Account {
   return { cause, steps: [...steps, ...znodeHistory(view, (each) => each === similar)] };
 }
 
-/** The tree contradicts a committed change, so the servers must have lost it. */
+/** Explains a committed change that the tree contradicts. The servers must have lost it. */
 export function accountForLoss(view: Viewpoint, change: Change): Account {
   const steps = [decisive(changeStep(view, change)), ...quorumHistory(view, [], change.event)];
   const { rollback } = change;
@@ -303,7 +310,10 @@ function accountForPending(
   return { cause: causeOf('uncommitted', facts, { because, prospect: { from: view.ensemble, isOver } }), steps: [] };
 }
 
-/** `own` are the proposals of such a change from this call, and from the client's later ones. */
+/**
+ * Explains a request that ended with CONNECTIONLOSS and had no effect. `own` are the proposals of such a change from
+ * this call, and from the client's later ones.
+ */
 function accountForDropped(
   view: Viewpoint,
   reply: Reply,

@@ -57,6 +57,7 @@ export function* findFaultlessSeed<Outcome extends object>(
   { budget, events, replay }: Replayer<Outcome>,
   without: readonly Origin[],
   seed: string,
+  isComparable: (outcome: Outcome) => boolean = () => true,
 ): Generator<void, string | undefined> {
   // Clicks are tied to the events of their own seed.
   if (start.coming.length > 0) return undefined;
@@ -66,7 +67,7 @@ export function* findFaultlessSeed<Outcome extends object>(
     if (String(i) === seed) continue;
     const other = yield* replay({ without, options: { seed: String(i) } });
     if (typeof other === 'string' || other.hasFaults) break;
-    if (other.hasSameHarm) return String(i);
+    if (other.hasSameHarm && isComparable(other.outcome)) return String(i);
   }
   return undefined;
 }

@@ -203,8 +203,8 @@ export const CLIENT_WORDINGS = {
     `${f.client} hadn't set a watch on ${f.path === ANY_PATH ? 'any znode' : f.path}`,
   'fired-watch': (f: Client & { request: string; watchEvent: string }) =>
     `${f.client} had a watch from ${f.request}, and received ${f.watchEvent} for it`,
-  'undelivered-event': (f: Connection & { watchEvent: string; path: string; isHeld: boolean }) =>
-    `${f.server} had sent ${f.watchEvent} ${f.path} to ${f.client}, but ${f.isHeld ? 'a `hold` fault was keeping it back' : 'it was still on its way'}`,
+  'undelivered-event': (f: Connection & { watchEvent: string; path: string }, { because }: Context) =>
+    `${f.server} had sent ${f.watchEvent} ${f.path} to ${f.client}, but ${because ?? 'it was still on its way'}`,
   'no-such-watch': (f: Client & { path: string }) => `${f.client} had no such watch on ${f.path}`,
   'watch-refused': (f: Client & { request: string; error: string }) =>
     `${f.client}'s ${f.request} failed with ${f.error}, so it set no watch`,

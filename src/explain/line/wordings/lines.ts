@@ -1,7 +1,7 @@
 /** The causes that are about the line itself: how it's written, and when it ran. */
 
 import { shortTimeText, timeSpanText } from '../../../text/time.ts';
-import { joined, type Context } from './wording.ts';
+import { joined, type Context, type NoFacts } from './wording.ts';
 
 /** `untilUs` is null for the default limit. */
 export interface RunLimit {
@@ -16,7 +16,8 @@ export function describeRunLimit({ untilUs, defaultUs }: RunLimit): string {
 }
 
 export const LINE_WORDINGS = {
-  'too-early': () => "the script didn't wait long enough",
+  /** A fault that holds the line up takes its place. */
+  'too-early': (_: NoFacts, { because }: Context) => because ?? "the script didn't wait long enough",
   'too-late': (f: { heldAt: number; enteredAt: number }, { because }: Context) =>
     `it last happened at ${shortTimeText(f.heldAt)}, before this line began to wait at ${shortTimeText(f.enteredAt)}${joined('. After that, ', because)}`,
   'run-limit': (f: RunLimit) => `the script needs more time, but ${describeRunLimit(f)}`,

@@ -83,10 +83,8 @@ export const SERVER_WORDINGS = {
     f.failure === undefined
       ? `${f.server} ${OUTSIDERS[f.why]}${yet}`
       : `${f.server} kept leaving the leader, since ${f.failure}`,
-  starved: (f: { server: string }, { because }: Context) =>
-    because && `${f.server} had lost its leader in a timeout, because ${because}`,
-  caught: (f: { packet: string; isHeld: boolean; blockedOthers: boolean }) =>
-    `the network had ${f.isHeld ? 'held' : 'delayed'} ${f.packet}${f.blockedOthers ? ', and later packets had waited behind it' : ''}`,
+  caught: (f: { deed: string; blockedOthers: boolean }) =>
+    f.blockedOthers ? `${f.deed}, and later packets had waited behind it` : f.deed,
   deposed: (f: { server: string; epoch: number }) =>
     `${f.server} still led epoch ${f.epoch}, and hadn't noticed that it had lost its quorum`,
   'unaware-leader': (f: { server: string; syncLimitUs: number }, { yet }: Context) =>

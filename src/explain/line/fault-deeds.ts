@@ -1,0 +1,161 @@
+/** Says what a fault had done by the time that a line failed. */
+
+import { affectedNodes } from '../../actions/line.ts';
+import { joinFirstFew, pluralize } from '../../base/english.ts';
+import { isBlocking, type CaughtNote } from '../../kernel/network-note.ts';
+import { describePastCatch } from '../../text/narration/caught-packets.ts';
+import type { FaultAction } from '../../view/live/fault-actions.ts';
+import { findRuleOnset } from '../../view/record/fault-spans.ts';
+import type { Suspect } from '../replay/suspects.ts';
+import { findCatchOnset } from '../steps/drop-steps.ts';
+import { listCatches } from './caught-packets.ts';
+import { findNotes, type Scene } from './record.ts';
+
+export interface Deed {
+  /** The machines that `text` is about, if several faults can share it. */
+  readonly subjects: readonly string[];
+  /** A clause in the past perfect, or only its predicate if it has `subjects`. */
+  readonly text: string;
+  readonly isLasting: boolean;
+  /** Whether it ended a process in a way that its peers notice at once. */
+  readonly isExit: boolean;
+}
+
+export type NeededFault = Pick<Suspect, 'isChaos'> & { readonly actions: readonly FaultAction[] };
+
+/** `who` are the machines that a line's actions hit, and `where` are its links. */
+type Wording = (fault: FaultAction & { readonly who: string; readonly where: string }) => string;
+
+const PREDICATES: Partial<Record<FaultAction['verb'], string>> = {
+  kill: 'had been killed',
+  stop: 'had been stopped',
+  restart: 'had been restarted',
+  upgrade: 'had been upgraded',
+  pause: 'had been paused',
+  remove: 'had been removed',
+  wipe: 'had been wiped',
+  isolate: 'had been cut off',
+  'cut-off': 'had been cut off',
+  close: 'had been disconnected',
+  'move-client': 'had been moved to another server',
+  'power-loss': 'had lost power',
+};
+
+/** A fault that waits for packets has no wording here, because only its hits say what it did. */
+const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
+  expire: ({ who }) => `an \`expire\` fault had ended ${who}'s session`,
+  partition: () => 'the network had been partitioned',
+  cut: ({ where }) => `the network had been cut ${where}`,
+  break: ({ where }) => `the connections ${where} had broken`,
+  link: ({ where, setting }) => `the link ${where} had been degraded${inParentheses(setting)}`,
+  network: ({ setting }) => `all links had been degraded${inParentheses(setting)}`,
+  disk: ({ who, setting }) => `${who}'s disk had been degraded${inParentheses(setting)}`,
+  'tear-tail': ({ who }) => `a file on ${who} had been torn`,
+  clock: ({ who, setting }) => `${who}'s clock had been set to ${setting || 'another speed'}`,
+  dns: ({ who }) => `${who}'s host name had stopped resolving`,
+  stall: ({ who, setting }) => `${who}'s ${setting || 'thread'} had stalled`,
+  lose: () => 'the network had lost a packet, which TCP had to resend',
+};
+
+/** Returns null if there's nothing to tell, as for a fault on packets that caught none. */
+export function describeDeed(scene: Scene, { actions, isChaos }: NeededFault): Deed | null {
+  const lastingEvents = listLastingFaults(scene);
+  const lasting = actions.filter(({ event }) => lastingEvents.includes(event));
+  const isLasting = lasting.length > 0;
+  if (isChaos) {
+    return { subjects: [], text: `chaos had injected ${pluralize(actions.length, 'fault')}`, isLasting, isExit: false };
+  }
+
+  // A line in a `repeat` acts in several turns.
+  const told = isLasting ? lasting : actions.filter(({ at }) => at === actions.at(-1)?.at);
+  const last = told.at(-1);
+  if (last === undefined) return null;
+
+  const traits = { isLasting, isExit: last.verb === 'kill' || last.verb === 'stop' };
+  const subjects = nameTargets(scene, told);
+  const predicate = PREDICATES[last.verb];
+  if (predicate !== undefined) return { subjects, text: predicate, ...traits };
+
+  const text =
+    WORDINGS[last.verb]?.({ ...last, who: joinFirstFew(subjects), where: nameLinks(scene, told) }) ??
+    describeCatches(scene, told) ??
+    describeReset(scene, told);
+  return text === null ? null : { subjects: [], text, ...traits };
+}
+
+/** Returns one clause for all of them, in which those with the same predicate share it. */
+export function joinDeeds(deeds: readonly Deed[]): string {
+  const clauses = [...new Set(deeds.map(({ text }) => text))].map((text) => {
+    const subjects = new Set(deeds.flatMap((deed) => (deed.text === text ? deed.subjects : [])));
+    return subjects.size === 0 ? text : `${joinFirstFew([...subjects])} ${text}`;
+  });
+  return joinFirstFew(clauses);
+}
+
+/** Returns the events of the faults that are still in effect, or whose packet is still late or will never arrive. */
+export function listLastingFaults(scene: Scene): number[] {
+  const { faultSnapshots } = scene.evidence;
+  const { active = [], obstacles = [], onsets = [] } = faultSnapshots.at(-1) ?? {};
+  const missing = listCatches(scene).filter(({ note }) => isMissing(scene, note));
+  return [
+    ...[...active, ...obstacles].map(({ event }) => event),
+    ...onsets.values(),
+    ...new Set(missing.flatMap((each) => findCatchOnset(faultSnapshots, each) ?? [])),
+  ];
+}
+
+function isMissing({ ensemble }: Scene, note: CaughtNote): boolean {
+  return note.action === 'drop' || isBlocking(ensemble.world, note);
+}
+
+/** Returns a clause on the actions' first catch, preferably one that's still missing; null if they caught nothing. */
+function describeCatches(scene: Scene, actions: readonly FaultAction[]): string | null {
+  const catches = listCatches(scene).filter((each) => {
+    const onset = findCatchOnset(scene.evidence.faultSnapshots, each);
+    return actions.some(({ event }) => event === onset);
+  });
+  const told = catches.find(({ note }) => isMissing(scene, note)) ?? catches[0];
+  if (told === undefined) return null;
+
+  const others = catches.length === 1 ? '' : ` and ${pluralize(catches.length - 1, 'other packet')}`;
+  return describePastCatch(told.note, scene.names, others);
+}
+
+/** Returns a clause on the first request or reply that the actions lost; null if they lost none. */
+function describeReset(scene: Scene, actions: readonly FaultAction[]): string | null {
+  const loss = findNotes(scene, 'packet-dropped').find(({ note }) => {
+    const onset = note.rule === undefined ? undefined : findRuleOnset(scene.evidence.faultSnapshots, note.rule);
+    return actions.some(({ event }) => event === onset);
+  });
+  if (loss === undefined) return null;
+
+  const { packet, sender, receiver } = loss.note;
+  const ends = `from ${scene.names.node(sender)} to ${scene.names.node(receiver)}`;
+  return `the network had lost a ${packet === 'OP' ? 'request' : 'reply'} ${ends}`;
+}
+
+function nameTargets({ ensemble, names }: Scene, faults: readonly FaultAction[]): string[] {
+  const actions = faults.map(({ action }) => action);
+  const nodes = new Set(affectedNodes(ensemble, actions));
+  return nodes.size === 0 ? ['a client'] : [...nodes].map(names.node);
+}
+
+/** Returns a phrase such as `from s1 to s2`, or `between s1 and s2` for both directions. */
+function nameLinks({ names }: Scene, faults: readonly FaultAction[]): string {
+  const broken = faults.flatMap(({ action }) =>
+    action.type === 'break' ? `between ${names.node(action.a)} and ${names.node(action.b)}` : [],
+  );
+
+  const links = faults.flatMap((fault) => fault.links);
+  const directions = links.flatMap(([from, to], i) => {
+    const back = links.findIndex(([a, b]) => a === to && b === from);
+    if (back === -1) return `from ${from} to ${to}`;
+
+    return back > i ? `between ${from} and ${to}` : [];
+  });
+  return joinFirstFew([...broken, ...directions]);
+}
+
+function inParentheses(text: string): string {
+  return text === '' ? '' : ` (${text})`;
+}
