@@ -156,7 +156,7 @@ test('during an election, the caption says what the favorite waits for', () => {
     [
       "No leader has a quorum yet.",
       "s3 has enough votes, but is still waiting to receive them.",
-      "s3 has enough votes, and is waiting a moment in case a better one arrives.",
+      "s3 has enough votes, and will win in a moment unless a better one arrives.",
       "s3 has won, and is waiting for a quorum to synchronize with it.",
     ]
   `);

@@ -5,6 +5,8 @@ import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
 import type { Backoff } from '../../src/view/live/backoff.ts';
+import type { Wait } from '../../src/view/live/countdowns.ts';
+import type { Holdup } from '../../src/view/live/holdup.ts';
 import type { AbsentServer, Condition, Favorite } from '../../src/view/live/status.ts';
 import type { VoteSwitch } from '../../src/view/live/steps.ts';
 import type { LiveViewModel } from '../../src/view/live/view-model.ts';
@@ -46,8 +48,8 @@ export const CAPTION_TEXT = {
 const LED_CONDITIONS: readonly Condition['kind'][] = ['working', 'countdown', 'reconnecting'];
 
 /**
- * The sentences that are true of the state, the most informative first. A caption that's already showing may stay while
- * it's among them.
+ * Returns the sentences that are true of the state, the most informative first. A caption that's already showing may
+ * stay while it's among them.
  */
 export function statusCaptions({
   cursor,
@@ -60,7 +62,7 @@ export function statusCaptions({
     // Figures don't count, except for those in names.
     key: prefix + sentence.replaceAll(/\b[\d.]+ [mµ]?s\b/g, ''),
     text: prefix + sentence,
-    isCounting: condition.kind === 'countdown',
+    isCounting: condition.kind === 'countdown' || (condition.kind === 'electing' && condition.holdup !== null),
     // The start is an event, although it has no step.
     isAboutState: condition.kind !== 'not-started',
   });
@@ -104,7 +106,7 @@ export function statusCaptions({
   ];
 }
 
-/** A timeout that may run out first is the other half of the race. */
+/** Returns the wait for TCP. A timeout that may run out first is the other half of the race. */
 function backoffText({ names, endsAt }: Backoff, condition: Condition, time: number): string {
   const left = resendWaitText(Math.max(0, endsAt - time));
   if (condition.kind === 'countdown' && condition.timer === 'follower') {
@@ -118,7 +120,7 @@ export function loopText({ name, note }: Departure): string {
   return `${name} is in a loop: it ${describeLeftRole(note)}, and then tries again.`;
 }
 
-/** Adds what the writes are doing to `plain`, which describes the condition. */
+/** Returns `plain`, which describes the condition, with what the writes are doing. */
 function stateText(live: LiveViewModel, plain: string): string {
   const { condition, flow, latencyUs, isLeaderNew, application } = live;
   if (application?.hasPrograms === true) {
@@ -160,7 +162,7 @@ const ABSENCES: Readonly<Record<AbsentServer['why'], string>> = {
 
 const FAVORITE_WAITS: Readonly<Record<Favorite['awaits'], string>> = {
   votes: 'has enough votes, but is still waiting to receive them',
-  'better-vote': 'has enough votes, and is waiting a moment in case a better one arrives',
+  'better-vote': 'has enough votes, and will win in a moment unless a better one arrives',
   followers: 'has won, and is waiting for a quorum to synchronize with it',
 };
 
@@ -169,7 +171,7 @@ const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 export function conditionText(condition: Condition, time: number): string {
   switch (condition.kind) {
     case 'countdown':
-      return countdownText(condition, tenthsText(condition.endsAt - time));
+      return countdownText(condition, time);
     case 'not-started':
       return 'The servers start.';
     case 'no-quorum':
@@ -177,6 +179,7 @@ export function conditionText(condition: Condition, time: number): string {
     case 'unnoticed':
       return `${condition.leader} has lost its quorum, but nobody has noticed yet.`;
     case 'electing':
+      if (condition.holdup !== null) return holdupText(condition.holdup, time);
       if (condition.favorite === null) return 'No leader has a quorum yet.';
       return `${condition.favorite.name} ${FAVORITE_WAITS[condition.favorite.awaits]}.`;
     case 'reconnecting': {
@@ -209,16 +212,34 @@ function workingText({ leader, servers, absent }: Extract<Condition, { readonly 
   return `${leader} leads, but ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`;
 }
 
-function countdownText(
-  { timer, names, peer }: Extract<Condition, { readonly kind: 'countdown' }>,
-  left: string,
-): string {
+function holdupText({ wait, failing }: Holdup, time: number): string {
+  const sentences = [failing && 'The attempts to form a quorum keep failing.', wait && countdownText(wait, time)];
+  return sentences.filter((sentence) => sentence !== null).join(' ');
+}
+
+function countdownText({ timer, names, peer, endsAt }: Wait, time: number): string {
+  const left = tenthsText(endsAt - time);
+  const servers = listText(names, 'server');
   const isOne = names.length === 1;
+  const hears = isOne ? `it hears from ${peer}` : 'they hear from it';
+
   switch (timer) {
     case 'follower':
-      return `${listText(names, 'server')} will give up on ${peer} in ${left} unless ${isOne ? 'it hears' : 'they hear'} from ${isOne ? peer : 'it'}.`;
+      return `${servers} will give up on ${peer} in ${left} unless ${hears}.`;
     case 'leader':
-      return `${listText(names, 'server')} will step down in ${left} unless a quorum answers.`;
+      return `${servers} will step down in ${left} unless a quorum answers.`;
+    case 'joining':
+      return `${servers} will give up on joining ${peer} in ${left} unless ${hears} (initLimit).`;
+    case 'quorum-connect':
+      return `${servers} will give up in ${left} unless a quorum connects to it (initLimit).`;
+    case 'quorum-epoch':
+      return `${servers} will give up in ${left} unless a quorum accepts its epoch (initLimit).`;
+    case 'quorum-sync':
+      return `${servers} will give up in ${left} unless a quorum synchronizes with it (initLimit).`;
+    case 'vote':
+      return `${peer} hasn’t heard ${servers}’s vote. ${servers} will send it again in ${left}, unless a vote arrives first.`;
+    case 'vote-connect':
+      return `${peer} hasn’t heard ${servers}’s vote. ${servers} will try to connect in ${left}, unless a vote arrives first.`;
     case 'connection':
       return `${listText(names, 'client')} will give up on ${peer} in ${left} unless it answers.`;
     default:
@@ -228,7 +249,7 @@ function countdownText(
   }
 }
 
-/** The latest narrated event as a sentence; null before the first. */
+/** Returns the latest narrated event as a sentence; null before the first. */
 export function eventCaption({ narration, run }: CaptionSource): Caption | null {
   if (narration === null) return null;
   return {
@@ -239,7 +260,7 @@ export function eventCaption({ narration, run }: CaptionSource): Caption | null 
   };
 }
 
-/** Adds a period, and a capital unless the narration starts with a node's name. */
+/** Returns the narration with a period, and a capital unless the narration starts with a node's name. */
 export function asSentence(narration: string, run: RunInfo | null): string {
   const startsWithName =
     run?.nodes.some(({ name }) => narration.startsWith(name) && !/\w/.test(narration.charAt(name.length))) === true;

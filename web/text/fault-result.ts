@@ -2,12 +2,14 @@
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
+import type { LastingHoldup } from '../../src/view/live/holdup.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
 import { costText, handoverText, type Emphasized } from './application.ts';
 import type { RequestTotals } from '../../src/view/live/request-totals.ts';
 import { clauseText, repairText, situationText } from './injected-faults.ts';
 import type { Condition } from '../../src/view/live/status.ts';
 import { describeBrokenRule, describeOutsiders } from '../../src/view/end-state-text.ts';
+import { describeHoldup } from '../../src/view/holdup-text.ts';
 import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { listText } from './lists.ts';
@@ -49,6 +51,8 @@ const REPAIRS_SHOWN = 2;
 const NO_QUORUM_MIN_US = 1_000_000;
 /** A client's pauses between two attempts add up to less than this. */
 const SLOW_RETURN_US = 2_000_000;
+/** After a longer election, a repair isn't what writes were waiting for in the end. */
+const SLOW_ELECTION_US = 2_000_000;
 
 /** Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
@@ -103,15 +107,24 @@ function slowReturnText({ parts }: FaultResult): string {
   return durationUs < SLOW_RETURN_US ? '' : ` That includes ${timeSpanText(durationUs)} until a client reconnected.`;
 }
 
+/** Returns the rest of a sentence about an outage's length, with the repair that ended it. */
+function endingText(result: FaultResult): string {
+  const repair = headlineRepair(result);
+  if (repair === undefined) return '.';
+  if (repair.electionUs >= SLOW_ELECTION_US) {
+    return `. After ${repairText(repair)}, the election took ${timeSpanText(repair.electionUs)}.`;
+  }
+
+  const hasAwaitedTcp = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null;
+  return `, until ${repairText(repair)}${hasAwaitedTcp ? ' and TCP retransmitted' : ''}.`;
+}
+
 function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic } = result;
   const requests = traffic === 'reads' ? 'Reads' : 'Writes';
-  const repair = headlineRepair(result);
-  const backoff =
-    result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
-  const until = repair === undefined ? '' : `, until ${repairText(repair)}${backoff}`;
+  const ending = endingText(result);
   if (result.downtime !== null) {
-    return ['No write was possible for ', downtimeText(result.downtime), `${until}.${slowReturnText(result)}`];
+    return ['No write was possible for ', downtimeText(result.downtime), `${ending}${slowReturnText(result)}`];
   }
 
   switch (impact.kind) {
@@ -129,13 +142,13 @@ function serviceText(result: FaultResult): Emphasized {
         return [
           `${requests} stopped ${impact.count} times, for ${impact.hasResumed ? '' : 'at least '}`,
           timeSpanText(impact.durationUs),
-          ` in all${until}.`,
+          ` in all${ending}`,
         ];
       }
       return [
         `${requests} stopped for ${impact.hasResumed ? '' : 'at least '}`,
         timeSpanText(impact.durationUs),
-        `${until}.`,
+        ending,
       ];
     case 'interrupted': {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
@@ -177,7 +190,7 @@ export function safetyText(
 
 /** What the headline and the picture leave out, but a reader needs to draw the right conclusion. */
 export function listRemarks(result: FaultResult): string[] {
-  const { loop, exits, nonVoters, unaware, faults, expired, isRunning, end, repairs, discards } = result;
+  const { holdup, loop, exits, nonVoters, unaware, faults, expired, isRunning, end, repairs, discards } = result;
   const exited = [...new Set(exits.map(({ subject }) => subject))];
 
   // Only a simulated client has the same name in both lists.
@@ -194,7 +207,8 @@ export function listRemarks(result: FaultResult): string[] {
         ? `The last check found that ${rule.found}.`
         : describeBrokenRule(rule, 'past'),
     ),
-    loop !== null && `${loop.name} kept dropping out and trying again.`,
+    holdup !== null && holdupRemark(holdup),
+    loop !== null && loop.name !== holdup?.failing?.name && `${loop.name} kept dropping out and trying again.`,
     ...describeOutsiders(
       end.outsiders.filter(({ name, why }) => why !== 'cut-off' && name !== loop?.name && !unaware.includes(name)),
       'past',
@@ -213,6 +227,11 @@ export function listRemarks(result: FaultResult): string[] {
   ];
 
   return remarks.filter((remark) => remark !== false);
+}
+
+function holdupRemark(holdup: LastingHoldup): string {
+  const clause = describeHoldup(holdup, 'past').replaceAll("'", '’');
+  return `At ${shortTimeText(holdup.at)}, ${clause}.`;
 }
 
 function repairRemark(repair: Repair): string {

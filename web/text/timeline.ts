@@ -82,6 +82,12 @@ export function stallLabels({ from, to, isLowerBound, isDowntime }: StallSpan): 
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = {
   follower: 'starts an election',
   leader: 'steps down',
+  joining: 'gives up',
+  'quorum-connect': 'gives up',
+  'quorum-epoch': 'gives up',
+  'quorum-sync': 'gives up',
+  vote: 'votes again',
+  'vote-connect': 'connects again',
 };
 
 export function requestText({ outcome, isWrite, latencyUs }: RequestMark, client: string): string {

@@ -60,7 +60,8 @@ export function makeNarrator(run: Run, level: NarratorLevel, terminal: Terminal)
     return level === 'brief' ? facts : [...facts, ...history];
   };
 
-  const narration = level === 'brief' ? makeBriefNarration(run, reasonsOf) : makeFullNarration(run, level, reasonsOf);
+  const narration =
+    level === 'brief' ? makeBriefNarration(run, reasonsOf, memory) : makeFullNarration(run, level, reasonsOf);
   const chunks: Buffer[] = [];
   const held: NarratedLine[] = [];
   const onEvent = (ensemble: Ensemble): void => {

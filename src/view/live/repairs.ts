@@ -19,6 +19,8 @@ export interface Repair {
    * unknown: there was no stop, or the run doesn't show that the repair ended it.
    */
   readonly role: 'decisive' | 'late' | 'unknown';
+  /** How long after it the last stop's last leader was established; 0 if that stop needed none by then. */
+  readonly electionUs: number;
 }
 
 /** What a server gave up in order to rejoin, by a TRUNC or a SNAP. */
@@ -29,7 +31,7 @@ export interface Discard {
 
 const REPAIRS_KEPT = 8;
 
-/** The latest repairs from event `since` on. The start in a menu's restart belongs to the fault. */
+/** Returns the latest repairs from event `since` on. The start in a menu's restart belongs to the fault. */
 export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall | undefined): Repair[] {
   const all = eventLog.live.faults.actions;
   const clicks: [FaultAction, ...FaultAction[]][] = [];
@@ -47,11 +49,13 @@ export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall |
     const own = ended.filter(({ event }) => event >= since);
     const [first, ...others] = own.length > 0 ? own : ended;
     if (first === undefined || isSameClick(first, actions[0])) return [];
-    return [{ actions, faults: [first, ...others], role: findRole(eventLog, actions, lastStop) }];
+
+    const role = findRole(eventLog, actions, lastStop);
+    return [{ actions, faults: [first, ...others], role, electionUs: timeToLeader(eventLog, actions[0], lastStop) }];
   });
 }
 
-/** The uncommitted transactions that the quorum's members have given up since event `since`. */
+/** Returns the uncommitted transactions that the quorum's members have given up since event `since`. */
 export function listDiscards({ live: { syncs } }: EventLog, since: number, { members }: WorkingQuorum): Discard[] {
   const recent = syncs.slice(countUpToEvent(syncs, since));
   return members.flatMap(({ name, node }) => {
@@ -60,6 +64,13 @@ export function listDiscards({ live: { syncs } }: EventLog, since: number, { mem
     );
     return zxids.length === 0 ? [] : { name, zxids };
   });
+}
+
+function timeToLeader({ processes }: EventLog, repair: FaultAction, stop: Stall | undefined): number {
+  if (stop === undefined) return 0;
+
+  const winner = processes.servers.findLast(({ role, at }) => role === 'leader' && at <= stop.to);
+  return winner === undefined ? 0 : Math.max(0, winner.at - repair.at);
 }
 
 function findRole({ live, processes }: EventLog, actions: Repair['actions'], stop: Stall | undefined): Repair['role'] {

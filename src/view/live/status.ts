@@ -14,11 +14,13 @@ import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
+import type { RunMoment } from '../facts/session-deadline.ts';
 import { doTreesDiffer } from '../logs/gap.ts';
 import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import { findRollback } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
-import type { Countdown } from './countdowns.ts';
+import { findFirstWait, type Countdown, type Wait } from './countdowns.ts';
+import { findHoldup, isForSyncLimit, type Holdup } from './holdup.ts';
 import { clientTraffic } from './traffic.ts';
 
 export interface AbsentServer {
@@ -33,16 +35,12 @@ export interface Favorite {
 }
 
 export type Condition =
-  /** `names` are those whose countdowns of this kind end together. */
-  | ({ readonly kind: 'countdown'; readonly names: readonly string[]; readonly timer: Countdown['kind'] } & Pick<
-      Countdown,
-      'peer' | 'endsAt'
-    >)
+  | ({ readonly kind: 'countdown' } & Wait)
   | { readonly kind: 'not-started' }
   | { readonly kind: 'no-quorum' }
   /** The servers that could form a quorum are still following a leader that can't. */
   | { readonly kind: 'unnoticed'; readonly leader: string }
-  | { readonly kind: 'electing'; readonly favorite: Favorite | null }
+  | { readonly kind: 'electing'; readonly favorite: Favorite | null; readonly holdup: Holdup | null }
   /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
   | {
       readonly kind: 'reconnecting';
@@ -63,17 +61,15 @@ export type Condition =
       readonly isAnyClientConnected: boolean;
     };
 
-/** Countdowns that end within this time of each other are named together. */
-const TOGETHER_US = 50_000;
 /** A server is behind if it lacks a write that was committed this long ago. */
 const BEHIND_US = 1_000_000;
 /**
  * Order in which countdowns are picked for the caption. Servers' timeouts come first, because they explain why clients
  * are waiting.
  */
-const PRIORITY: readonly Countdown['kind'][] = ['follower', 'leader', 'session', 'connection'];
+const PRIORITY: readonly Countdown['kind'][] = ['follower', 'leader', 'session', 'connection', 'joining'];
 
-/** The members of the working quorum that aren't in sync with its leader. */
+/** Returns the members of the working quorum that aren't in sync with its leader. */
 export function listLaggards(
   ensemble: Ensemble,
   eventLog: EventLog,
@@ -100,16 +96,18 @@ export function listLaggards(
   });
 }
 
-/** Picks the condition that best describes the ensemble now. */
+/** Returns the condition that best describes the ensemble at `time`. */
 export function findCondition(
-  ensemble: Ensemble,
-  quorum: WorkingQuorum | null,
+  { ensemble, eventLog, quorum }: RunMoment,
   countdowns: readonly Countdown[],
+  time: number,
   laggards: readonly AbsentServer[] = [],
 ): Condition {
-  // Ignore clients' connection timeouts while there's no working leader, and an old leader's step-down timeout once
-  // there is one.
-  const ignored = quorum === null ? 'connection' : 'leader';
+  const holdup = quorum === null ? findHoldup(ensemble, eventLog, time) : null;
+  if (holdup !== null) return heldUpCondition(ensemble, holdup);
+
+  // Without a working leader, it doesn't matter who waits to reach a server. With one, an old leader's step-down doesn't.
+  const ignored: readonly Countdown['kind'][] = quorum === null ? ['connection', 'joining'] : ['leader'];
   const { world } = ensemble;
   const clients = ensemble.clients.filter(({ node, client }) => {
     const own = peek(world.parts, client);
@@ -126,17 +124,9 @@ export function findCondition(
   // Reconnecting routinely takes a second or two, so the session is worth a mention only once half of its time is gone.
   const isRoutine = ({ kind, node, endsAt, lengthUs }: Countdown): boolean =>
     kind === 'session' && endsAt - world.now > lengthUs / 2 && clients.some((client) => client.node === node);
-  const [first] = PRIORITY.flatMap((kind) =>
-    countdowns.filter((each) => each.kind === kind && kind !== ignored && !isRoutine(each)),
-  );
-  if (first !== undefined) {
-    const { kind, peer, endsAt } = first;
-    const alike = countdowns.filter(
-      (each) => each.kind === kind && each.peer === peer && each.endsAt - endsAt <= TOGETHER_US,
-    );
-    const names = alike.toSorted((a, b) => a.node - b.node).map(({ name }) => name);
-    return { kind: 'countdown', timer: kind, names, peer, endsAt };
-  }
+  const notable = countdowns.filter((each) => !ignored.includes(each.kind) && !isRoutine(each));
+  const wait = findFirstWait(notable, PRIORITY);
+  if (wait !== null) return { kind: 'countdown', ...wait };
 
   if (quorum === null) return leaderlessCondition(ensemble);
   const { leader, members } = quorum;
@@ -172,6 +162,14 @@ export function findCondition(
   };
 }
 
+function heldUpCondition(ensemble: Ensemble, holdup: Holdup): Condition {
+  const { wait, failing } = holdup;
+  const isLeaderUnmissed = wait !== null && isForSyncLimit(wait) && failing === null;
+  return isLeaderUnmissed
+    ? { kind: 'countdown', ...wait }
+    : { kind: 'electing', favorite: findFavorite(ensemble), holdup };
+}
+
 function leaderlessCondition(ensemble: Ensemble): Condition {
   const { world } = ensemble;
   if (world.now === 0) return { kind: 'not-started' };
@@ -186,7 +184,7 @@ function leaderlessCondition(ensemble: Ensemble): Condition {
 
   const leader = followed.includes(null) ? undefined : servers.findLast(({ sid }) => followed.includes(sid));
   return leader === undefined
-    ? { kind: 'electing', favorite: findFavorite(ensemble) }
+    ? { kind: 'electing', favorite: findFavorite(ensemble), holdup: null }
     : { kind: 'unnoticed', leader: leader.name };
 }
 

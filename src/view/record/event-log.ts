@@ -33,6 +33,7 @@ import {
   recordPlayback,
   type LiveHistory,
 } from '../live/history.ts';
+import { recordHoldup } from '../live/holdup.ts';
 import { isLoopEvent } from '../live/loops.ts';
 import { isOffCourse } from '../live/steps.ts';
 import { isLeftoverNote } from '../live/takeover.ts';
@@ -196,6 +197,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   eventLog.upTo = record.id;
   recordTranscript(eventLog.transcript, ensemble);
   recordConnectivity(eventLog, ensemble);
+  recordHoldup(eventLog.live.faults.holdups, ensemble, eventLog);
   recordConnections(eventLog.connections, ensemble);
   const contact = eventLog.hearings.at(-1);
   if (contact?.event === record.id) indexContact(eventLog.contactsBySession, contact);

@@ -14,6 +14,7 @@ import type { RunResult } from '../../../simulation/result.ts';
 import type { Run } from '../../../simulation/run-scenario.ts';
 import { makeTranscriber, type TranscriptLine } from '../../../simulation/transcript.ts';
 import { listNames, NAMES_MAX } from '../../../text/narration/together.ts';
+import type { CauseEvidence } from '../../../view/causes/evidence.ts';
 import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../../zookeeper/zab/txn.ts';
 import type { NarratedLine } from '../narrated-line.ts';
@@ -23,11 +24,12 @@ import { findBlocks, makeBlockRows, standsFor, type Block } from './blocks.ts';
 import { foldCatches, recordCatches, type LatestCatches } from './caught-packets.ts';
 import { listEndChecks, makeCheckMarker } from './checks.ts';
 import { foldCommits, foldRepeats, foldTogether } from './fold-lines.ts';
+import { makeHoldupNarrator } from './holdups.ts';
 
 /** Transactions whose commit another line already implies. */
 const ROUTINE_TXNS: readonly TxnEffect[] = ['opens-session', 'nothing'];
 
-export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
+export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: CauseEvidence): Narration {
   const { scenario } = run;
   const owners = new Map<string, string>();
   const proposed = new Map<Zxid, Txn>();
@@ -38,6 +40,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
   const markChecks = makeCheckMarker(run, observer);
   const explain = makeExplainer(run, reasonsOf);
   const transcriber = makeTranscriber(run.monitor.measurements, 'story', names, { countsOnRequest: true });
+  const holdups = makeHoldupNarrator(evidence);
   const blocks = findBlocks(scenario);
   let block: Block | undefined;
   let [event, at] = [0, 0];
@@ -81,7 +84,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
     };
   };
 
-  const next = (ensemble: Ensemble): NarratedLine[] => {
+  const narrateEvent = (ensemble: Ensemble): NarratedLine[] => {
     const { record } = ensemble.world;
     ({ id: event, at } = record);
     if (record.notes.length === 0 && !record.isExit) return [];
@@ -112,7 +115,11 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
   };
 
   const finish: Narration['finish'] = (result) => {
-    const last = [...enterBlock(undefined), ...(result === null ? [] : listEndChecks(run, result))];
+    const last = [
+      ...holdups.finish(run.ensemble),
+      ...enterBlock(undefined),
+      ...(result === null ? [] : listEndChecks(run, result)),
+    ];
     const applyRows =
       result === null ? withoutRows : makeBlockRows(scenario, [...new Set(blocks.values())], observer, result);
     const select = (lines: readonly NarratedLine[]): NarratedLine[] =>
@@ -120,7 +127,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
     return { last, fold: (lines) => foldRepeats(foldCommits(foldTogether(select(lines), names), names)) };
   };
 
-  return { names, next, finish };
+  return { names, next: (ensemble) => [...holdups.next(ensemble), ...narrateEvent(ensemble)], finish };
 }
 
 function makeBriefNames(plain: NameLookup, owners: ReadonlyMap<string, string>): NameLookup {

@@ -3,6 +3,7 @@
  * most.
  */
 import { useMemo, useSyncExternalStore, type ReactElement } from 'react';
+import type { Countdown } from '../../../../src/view/live/countdowns.ts';
 import type { TransferViewModel } from '../../../../src/view/stage/transfers.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { TRANSFER_TEXT, transferAmountText, transferOutlookText, transferTitle } from '../../../text/sites.ts';
@@ -73,6 +74,14 @@ export function Transfers({ view: { stage, layout }, clock, box }: Props): React
       )}
     </>
   );
+}
+
+/** Returns the countdowns of the servers whose cards don't have a transfer's bar in that place. */
+export function withoutTransfers(countdowns: readonly Countdown[], stage: SceneView['stage']): Countdown[] {
+  const transfers = longTransfers(stage);
+  const snap = findMainSnap(transfers);
+  const waitingLeader = snap?.leaderWaitsUs === null ? null : snap?.from;
+  return countdowns.filter(({ node }) => node !== waitingLeader && !transfers.some((each) => each.node === node));
 }
 
 function findMainSnap(transfers: readonly TransferViewModel[]): TransferViewModel | undefined {

@@ -1,0 +1,137 @@
+/**
+ * Decides why no leader serves although a quorum can talk: who waits for what, and whether the attempts keep failing.
+ * The caption, result cards, the terminal's story, and Why? all take it from here.
+ */
+
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum, listServersInContact } from '../../ensemble/health.ts';
+import { nextTime } from '../../kernel/run.ts';
+import type { CauseEvidence } from '../causes/evidence.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import { findFirstWait, serverCountdowns, type CountdownKind, type Wait } from './countdowns.ts';
+import type { Departure } from './loops.ts';
+
+/** A server that has taken a role more than once without a leader coming of it, and how its last attempt ended. */
+export type FailingServer = Pick<Departure, 'name' | 'note'>;
+
+/** It has a wait, a failing server, or both. A wait says what its timer will do, and not that the outage ends then. */
+export interface Holdup {
+  readonly wait: Wait | null;
+  readonly failing: FailingServer | null;
+  /** Virtual time of the last fault, repair, or change of role. */
+  readonly since: number;
+}
+
+/** A holdup that lasted long enough to be told afterward. */
+export interface LastingHoldup extends Holdup {
+  /** The latest event by `at`. */
+  readonly event: number;
+  /** When it had lasted that long. The run may not have come so far yet, and an action may still prevent it. */
+  readonly at: number;
+  /** The event of the fault, repair, or new leader that it followed. */
+  readonly after: number;
+}
+
+type Evidence = Pick<CauseEvidence, 'entries' | 'faultSnapshots'>;
+
+/** A server that still waits for its old leader can't join a new one, and a winner's wait explains its followers'. */
+const PRIORITY: readonly CountdownKind[] = [
+  'follower',
+  'leader',
+  'quorum-connect',
+  'quorum-epoch',
+  'quorum-sync',
+  'joining',
+  'vote',
+  'vote-connect',
+];
+
+const LASTING_US = 2_000_000;
+const SAMPLE_US = 1_000_000;
+
+/** Returns what holds up the ensemble at `time`; null if a leader works, if none is possible, or if nothing does. */
+export function findHoldup(ensemble: Ensemble, evidence: Evidence, time: number): Holdup | null {
+  if (findWorkingQuorum(ensemble) !== null) return null;
+
+  // What a minority waits for doesn't matter.
+  const servers = listServersInContact(ensemble);
+  if (servers.length === 0) return null;
+
+  const countdowns = serverCountdowns(ensemble, time).filter(({ node }) => servers.some((each) => each.node === node));
+  const wait = findFirstWait(countdowns, PRIORITY);
+  const { failing, since } = reviewAttempts(evidence, servers, ensemble.world.events);
+  return wait === null && failing === null ? null : { wait, failing, since };
+}
+
+/** Returns whether a wait is for syncLimit, which every story already tells when it runs out. */
+export function isForSyncLimit({ timer }: Wait): boolean {
+  return timer === 'follower' || timer === 'leader';
+}
+
+/**
+ * Adds the holdup that follows the latest event, if it lasts and is news. It looks ahead to the next event, because a
+ * silence may have none.
+ */
+export function recordHoldup(holdups: LastingHoldup[], ensemble: Ensemble, evidence: Evidence): void {
+  const { world } = ensemble;
+  const next = nextTime(world);
+  if (Math.floor(next / SAMPLE_US) === Math.floor(world.now / SAMPLE_US)) return;
+
+  const time = Math.min(next - 1, world.now + LASTING_US);
+  const holdup = findHoldup(ensemble, evidence, time);
+  if (holdup === null) return;
+
+  const { wait, failing, since } = holdup;
+  const at = failing === null ? Math.max(world.now, since + LASTING_US) : world.now;
+  if (at > time || (failing === null && wait !== null && isForSyncLimit(wait))) return;
+
+  const after = findLastTurn(evidence, world.events);
+  const last = holdups.at(-1);
+  const isTold = last?.after === after && (last.failing !== null || failing === null);
+  if (!isTold) holdups.push({ ...holdup, event: world.events, at, after });
+}
+
+function findLastFaultChange({ faultSnapshots }: Evidence, id: number): { event: number; at: number } {
+  return faultSnapshots.findLast(({ event, action }) => event <= id && action !== null) ?? { event: 0, at: 0 };
+}
+
+/** Returns the event of the last fault, repair, or new leader. */
+function findLastTurn(evidence: Evidence, id: number): number {
+  const changed = findLastFaultChange(evidence, id).event;
+  const turn = evidence.entries.findLast(
+    ({ event, notes }) => event <= id && (event <= changed || notes.some(({ type }) => type === 'established')),
+  );
+  return Math.max(changed, turn?.event ?? 0);
+}
+
+/** Returns what these servers have done since the last fault, repair, or new leader. An attempt begins with an election. */
+function reviewAttempts(
+  evidence: Evidence,
+  servers: readonly { readonly node: number; readonly name: string }[],
+  id: number,
+): Pick<Holdup, 'failing' | 'since'> {
+  const change = findLastFaultChange(evidence, id);
+  const departures = new Map<number, Departure['note'][]>();
+  let since = change.at;
+
+  for (let i = countUpToEvent(evidence.entries, id) - 1; i >= 0; i--) {
+    const entry = evidence.entries[i];
+    if (entry === undefined || entry.event <= change.event) break;
+
+    const server = servers.find(({ node }) => node === entry.node);
+    if (server === undefined) continue;
+
+    for (const note of entry.notes) {
+      if (note.type === 'established') return { failing: null, since: Math.max(since, entry.at) };
+      if (note.type !== 'left-role' && note.type !== 'elected') continue;
+
+      since = Math.max(since, entry.at);
+      const later = departures.get(server.node) ?? [];
+      const [last, before] = later;
+      if (note.type === 'left-role') departures.set(server.node, [...later, note]);
+      else if (last !== undefined && before !== undefined) return { failing: { name: server.name, note: last }, since };
+    }
+  }
+
+  return { failing: null, since };
+}
