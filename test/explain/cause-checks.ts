@@ -137,6 +137,10 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
       run.find('left-role', server).filter(({ event }) => event > wins[0]!.event).length >= times
     );
   },
+  'held-up': ({ wait, failing }, run) => {
+    if (failing !== null) return run.find('left-role', failing.name).length >= 2;
+    return wait!.names.every((name) => run.isRunning(name) && isInContact(run, name));
+  },
   forming: ({ server }, run) => leaders(run).includes(server) && !run.server(server).serving,
   electing: ({ isFirst }, run) => leaders(run).length === 0 && isFirst === (run.find('established').length === 0),
   outsider: ({ server, why, failure }, run) => {

@@ -20,6 +20,12 @@ const ROWS: readonly Row[] = [
     'The ACL of the parent, /p,',
   ],
   [
+    'an election that lacks a vote',
+    'clients: [alice]',
+    'until: all serving, pause: s1, wait: 4s, kill: s3, wait: 7s, resume: s1, {until: leader elected, within: 3s}',
+    "s1 hadn't heard s2's vote",
+  ],
+  [
     'a stale version',
     'clients: [alice, bob]',
     'until: all serving, alice: create /c 0, bob: set /c 1, {alice: set -v 0 /c 2, expect: ok}',

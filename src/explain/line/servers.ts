@@ -23,6 +23,7 @@ import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
+import { explainHoldup } from './holdup.ts';
 import { findNotes, type Scene } from './record.ts';
 import type { Stop } from './wordings/servers.ts';
 
@@ -105,6 +106,9 @@ function explainVacancy(scene: Scene, running: readonly ServerHandle[], subject?
   if (ensemble.servers.length === 1 || (leader !== null && running.includes(leader))) return null;
 
   const prospect: Prospect = { from: ensemble, isOver: (later) => findWorkingQuorum(later) !== null };
+  const holdup = explainHoldup(scene, prospect);
+  if (holdup !== null) return holdup;
+
   const winners = running.filter(({ node }) => serverView(ensemble, node).state === 'LEADING');
   const [winner] = winners;
   if (winner === undefined) {

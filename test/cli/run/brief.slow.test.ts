@@ -185,3 +185,13 @@ test("failures that don't fit beside the verdict are listed at the end", async (
     1, 1, 1, 1, 1,
   ]);
 });
+
+test.for([
+  [['pause: s1', 'wait: 4s', 'kill: s3', 'wait: 7s', 'resume: s1', 'wait: 30s'], "s1 hasn't heard s2's vote", 1],
+  [['drop: { type: ACKEPOCH }', 'kill: s3', 'wait: 30s'], 's2 is waiting for a quorum to accept its epoch', 1],
+  [['drop: { type: ACKEPOCH }', 'kill: s3', 'wait: 1s', 'kill: s1', 'wait: 9s'], 'is waiting', 0],
+  [['{ hold: { type: ACKEPOCH }, for: 99s }', 'kill: s3', 'wait: 90s'], 'attempts to form a quorum keep failing', 1],
+  [['pause: s3', 'wait: 30s'], 'are waiting', 0],
+] as const)('the story of %j says "%s" %d time(s)', async ([lines, words, count]) => {
+  expect(countOf(await narrate([], lines), words)).toBe(count);
+});

@@ -5,6 +5,8 @@ import type { ExitReason } from '../../../base/step.ts';
 import { describePastExit } from '../../../text/narration/exits.ts';
 import { timeSpanText } from '../../../text/time.ts';
 import type { Outsider } from '../../../view/end-state.ts';
+import { describeHoldup } from '../../../view/holdup-text.ts';
+import type { Holdup } from '../../../view/live/holdup.ts';
 import { joined, type Context, type NoFacts } from './wording.ts';
 
 const STOPS = {
@@ -74,6 +76,7 @@ export const SERVER_WORDINGS = {
   },
   'failed-terms': (f: { server: string; times: number; reason: string }) =>
     `${f.server} had won ${f.times === 1 ? 'an election' : pluralize(f.times, 'election')}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`,
+  'held-up': (f: Pick<Holdup, 'wait' | 'failing'>) => describeHoldup(f, 'past'),
   forming: (f: { server: string }, { yet }: Context) =>
     `${f.server} had won the election, but hadn't synchronized a quorum${yet}`,
   // An election that never ends has another cause.
