@@ -50,12 +50,12 @@ function describeWait({ timer, names, peer, lengthUs }: Wait, tense: Tense): str
     case 'quorum-connect':
     case 'quorum-epoch':
     case 'quorum-sync':
-      return `${waiting} for a quorum to ${QUORUM_TASKS[timer]}, and ${would} give up after ${length} (initLimit)`;
+      return `${waiting} for a quorum to ${QUORUM_TASKS[timer]}, and ${would} give up if that takes ${length} (initLimit)`;
     case 'leader':
       return `${waiting} for a quorum to answer, and ${would} step down without one (syncLimit is ${length})`;
     default: {
       const limit = timer === 'joining' ? 'initLimit' : 'syncLimit';
-      return `${waiting} to hear from ${peer}, and ${would} give up after ${length} (${limit})`;
+      return `${waiting} to hear from ${peer}, and ${would} give up if that takes ${length} (${limit})`;
     }
   }
 }
