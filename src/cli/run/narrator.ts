@@ -17,6 +17,7 @@ import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../.
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { makeBriefNarration } from './brief/brief-narration.ts';
+import { withHoldups } from './brief/holdups.ts';
 import { formatNarratedLine, type NarratedLine } from './narrated-line.ts';
 import { formatRunHeader } from './run-report.ts';
 
@@ -61,7 +62,9 @@ export function makeNarrator(run: Run, level: NarratorLevel, terminal: Terminal)
   };
 
   const narration =
-    level === 'brief' ? makeBriefNarration(run, reasonsOf, memory) : makeFullNarration(run, level, reasonsOf);
+    level === 'brief'
+      ? withHoldups(makeBriefNarration(run, reasonsOf), run, memory)
+      : makeFullNarration(run, level, reasonsOf);
   const chunks: Buffer[] = [];
   const held: NarratedLine[] = [];
   const onEvent = (ensemble: Ensemble): void => {

@@ -14,7 +14,6 @@ import type { RunResult } from '../../../simulation/result.ts';
 import type { Run } from '../../../simulation/run-scenario.ts';
 import { makeTranscriber, type TranscriptLine } from '../../../simulation/transcript.ts';
 import { listNames, NAMES_MAX } from '../../../text/narration/together.ts';
-import type { CauseEvidence } from '../../../view/causes/evidence.ts';
 import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../../zookeeper/zab/txn.ts';
 import type { NarratedLine } from '../narrated-line.ts';
@@ -24,12 +23,11 @@ import { findBlocks, makeBlockRows, standsFor, type Block } from './blocks.ts';
 import { foldCatches, recordCatches, type LatestCatches } from './caught-packets.ts';
 import { listEndChecks, makeCheckMarker } from './checks.ts';
 import { foldCommits, foldRepeats, foldTogether } from './fold-lines.ts';
-import { makeHoldupNarrator } from './holdups.ts';
 
 /** Transactions whose commit another line already implies. */
 const ROUTINE_TXNS: readonly TxnEffect[] = ['opens-session', 'nothing'];
 
-export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: CauseEvidence): Narration {
+export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
   const { scenario } = run;
   const owners = new Map<string, string>();
   const proposed = new Map<Zxid, Txn>();
@@ -40,7 +38,6 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: Cause
   const markChecks = makeCheckMarker(run, observer);
   const explain = makeExplainer(run, reasonsOf);
   const transcriber = makeTranscriber(run.monitor.measurements, 'story', names, { countsOnRequest: true });
-  const holdups = makeHoldupNarrator(evidence);
   const blocks = findBlocks(scenario);
   let block: Block | undefined;
   let [event, at] = [0, 0];
@@ -84,7 +81,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: Cause
     };
   };
 
-  const narrateEvent = (ensemble: Ensemble): NarratedLine[] => {
+  const next = (ensemble: Ensemble): NarratedLine[] => {
     const { record } = ensemble.world;
     ({ id: event, at } = record);
     if (record.notes.length === 0 && !record.isExit) return [];
@@ -115,11 +112,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: Cause
   };
 
   const finish: Narration['finish'] = (result) => {
-    const last = [
-      ...holdups.finish(run.ensemble),
-      ...enterBlock(undefined),
-      ...(result === null ? [] : listEndChecks(run, result)),
-    ];
+    const last = [...enterBlock(undefined), ...(result === null ? [] : listEndChecks(run, result))];
     const applyRows =
       result === null ? withoutRows : makeBlockRows(scenario, [...new Set(blocks.values())], observer, result);
     const select = (lines: readonly NarratedLine[]): NarratedLine[] =>
@@ -127,7 +120,7 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons, evidence: Cause
     return { last, fold: (lines) => foldRepeats(foldCommits(foldTogether(select(lines), names), names)) };
   };
 
-  return { names, next: (ensemble) => [...holdups.next(ensemble), ...narrateEvent(ensemble)], finish };
+  return { names, next, finish };
 }
 
 function makeBriefNames(plain: NameLookup, owners: ReadonlyMap<string, string>): NameLookup {

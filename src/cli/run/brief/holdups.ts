@@ -1,19 +1,15 @@
 /** Tells what the servers are waiting for when no leader serves for a while, although a quorum can talk. */
 
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
+import type { Run } from '../../../simulation/run-scenario.ts';
 import type { CauseEvidence } from '../../../view/causes/evidence.ts';
 import { describeHoldup } from '../../../view/holdup-text.ts';
 import { recordHoldup, type LastingHoldup } from '../../../view/live/holdup.ts';
 import type { NarratedLine } from '../narrated-line.ts';
+import type { Narration } from '../narrator.ts';
 
-export interface HoldupNarrator {
-  /** Returns the line about the silence before the latest event, if there is one. It must see every event. */
-  readonly next: (ensemble: Ensemble) => NarratedLine[];
-  /** Returns the line about the silence in which the run ended, if there is one. */
-  readonly finish: (ensemble: Ensemble) => NarratedLine[];
-}
-
-export function makeHoldupNarrator(evidence: CauseEvidence): HoldupNarrator {
+/** Returns the narration with a line in each such silence, including one in which the run ends. */
+export function withHoldups(narration: Narration, run: Run, evidence: CauseEvidence): Narration {
   const holdups: LastingHoldup[] = [];
   let told = 0;
 
@@ -35,8 +31,13 @@ export function makeHoldupNarrator(evidence: CauseEvidence): HoldupNarrator {
   const next = (ensemble: Ensemble): NarratedLine[] => {
     const lines = tell(ensemble);
     recordHoldup(holdups, ensemble, evidence);
-    return lines;
+    return [...lines, ...narration.next(ensemble)];
   };
 
-  return { next, finish: tell };
+  const finish: Narration['finish'] = (result) => {
+    const { last, fold } = narration.finish(result);
+    return { last: [...tell(run.ensemble), ...last], fold };
+  };
+
+  return { ...narration, next, finish };
 }
