@@ -18,6 +18,7 @@ const SYMPTOMS: readonly CauseKind[] = [
   'failed-terms',
   'outsider',
   'connection-lost',
+  'unsent',
   'too-early',
 ];
 

@@ -3,11 +3,10 @@
 import { affectedNodes } from '../../actions/line.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { clientView, currentServers, isServer, serverAt } from '../../ensemble/views.ts';
+import { clientView, currentServers, isServer, serverAt, serverContextOf } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { timeoutText } from '../../text/time.ts';
 import { isServingCondition } from '../conditions/evaluate-condition.ts';
 import { nodesInCondition, scriptStateOf } from '../driver.ts';
 import { isInMinority, type EnteredLine } from './early-faults.ts';
@@ -83,7 +82,10 @@ function findWaitForClients(ensemble: Ensemble, subjects: readonly number[], fau
   const isSure = known.every(({ node }) => losesConnection(first.node, node));
   if (isSure && clients.length === 1) return `until: ${first.name} is connecting`;
 
-  return `wait: ${timeoutText(clientView(ensemble, first.node).timeoutMs).replace(' ', '')}`;
+  // A client notices a silent server within its session timeout, and a follower notices a silent leader after syncLimit.
+  const { server, timeoutMs } = clientView(ensemble, first.node);
+  const { syncLimit, tickUs } = serverContextOf(ensemble, server).config;
+  return `wait: ${Math.ceil(Math.max(timeoutMs * 1000, syncLimit * tickUs) / 1_000_000)}s`;
 }
 
 function isHit(ensemble: Ensemble, { line, acted }: EnteredLine, server: number): boolean {
