@@ -25,6 +25,9 @@ const SYMPTOMS: readonly CauseKind[] = [
 /** A line that misses by more than this didn't just lose a race between packets. */
 const RACE_US_MAX = 100_000;
 
+/** Some of a longer series of faults would only distract from a cause, and the replays' own sentence lists them all. */
+const FAULTS_MAX = 3;
+
 /** Returns the sentence as a clause; null if neither the record nor the replays prove a cause. */
 export function stateCause(findings: LineFindings, replays: LineReplays): string | null {
   const { outlook, lateUs } = findings;
@@ -71,6 +74,7 @@ function listUnmentionedDeeds(
   chain: readonly Cause[],
 ): Deed[] {
   if (isRace && (lateUs === null || lateUs <= RACE_US_MAX)) return [];
+  if (needed.length > FAULTS_MAX && chain.length > 0 && !isSymptom(chain.at(-1))) return [];
 
   const blamed = chain.flatMap(({ blames }) => blames);
   const isMentioned = ({ actions }: NeededFault): boolean => actions.some(({ event }) => blamed.includes(event));
