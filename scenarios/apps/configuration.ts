@@ -16,7 +16,7 @@ export async function worker(
     const host = await zk.get('/host', watch);
     const password = await zk.get('/password');
     // The write is atomic, but two reads aren't. If it came
-    // between them, the watch has already fired.
+    // between them, the watch will start us over.
     const isMixed = host.stat.mzxid !== password.stat.mzxid;
     if (compareZxids && isMixed) return;
     const pair = `host ${host.text}, password ${password.text}`;

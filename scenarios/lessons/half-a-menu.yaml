@@ -2,7 +2,7 @@
 name: Changing several znodes safely
 about: >
   Carol changes several znodes while Bob reads them. A lock doesn't keep him from seeing half of the change, but a ready znode does, thanks
-  to two guarantees: a client's successful writes stay in order, and a standard watch's event arrives before the new data.
+  to two guarantees: a client's successful writes stay in order, and a znode that's created again gets a new czxid.
 ensemble: { servers: 3, tickTime: 500ms }
 clients: [{ name: bob, servers: s1 }, { name: carol, servers: s3, timeout: 2s }]
 script:
@@ -150,7 +150,7 @@ beats:
         why: He read the soup before Carol's change, and nothing told him to read it again. He has peanut soup with no allergens.
       Peanut soup, no allergens:
         when: bob got peanut from get && bob got none from get
-        why: Carol's whole change fit between his two reads. Even checking /menu/ready again wouldn't help, because it's back.
+        why: Carol's whole change fit between his two reads. Checking that /menu/ready still exists wouldn't help, because it's back.
     until: bob got ok from get /menu/allergens
   - say: >
       This time, Bob watches /menu/ready.
@@ -175,11 +175,15 @@ beats:
     answers:
       The watch event:
         when: bob never got none from get
-        why: His watch's event comes before any reply that shows a later change. So Bob throws away what he has read, and starts over.
+        why: His watch's event comes before any reply that shows a later change. So the event reaches Bob's client before the new allergens do.
       The new allergens:
         when: bob got none from get
-        why: Events and replies share one connection, in order, and the delete came first. Bob is warned in time, and starts over.
+        why: Events and replies share one connection, in order, and the delete came first.
     until: bob got NodeDeleted
+    after: >
+      Compare the ready znode's czxid.
+      A real client runs watchers on another thread, so a blocking read can return first. After reading, stat /menu/ready again, and start
+      over unless its czxid, the transaction that created it, is the same.
   - say: >
       A watch also tells you when to drop a copy.
       Bob has read the soup with a watch, and uses that copy until he gets an event. Now his app will freeze, and Carol will change the soup
@@ -228,8 +232,8 @@ beats:
     until: 20ms
     after: >
       A persistent watch doesn't catch up.
-      Unlike a standard watch, it won't report what changed while Bob was disconnected. So he has to read everything again after every
-      reconnect.
+      Unlike a standard watch, it won't report what changed while Bob was disconnected. So after every reconnect, he has to add the
+      watch and read everything again.
     pitfall: pitfalls/no-read-after-reconnect
   - say: >
       Publish a menu yourself.
@@ -283,8 +287,8 @@ beats:
         - carol: create /menu/ready
     after: >
       That works for one session that checks replies.
-      For a small change, one multi is simpler, but it's limited to about 1 MB. Bob then has to watch each znode that he reads, because the
-      multi can still land between his two reads.
+      For a small change, one multi is simpler, but it's limited to about 1 MB. It can still land between Bob's two reads, so have it
+      replace /menu/ready too, and let him compare the czxid.
 try:
   Change both in one multi: { carol: 'multi { set /menu/soup tomato; set /menu/allergens none }' }
   Crash Carol in the middle of a change: [{ carol: delete /menu/ready }, { kill: carol }]

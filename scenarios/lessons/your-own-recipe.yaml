@@ -175,8 +175,8 @@ beats:
     until: /host/n-0000000002 missing on all && carol is idle
     after: >
       Rule 3: sync, then look for your znode.
-      Put a unique ID in its name. After CONNECTIONLOSS, sync and list, and use that znode if it's there. Otherwise create another, but keep
-      looking: the first can turn up while your session lasts. If it does, delete it.
+      Put a unique ID in its name. After CONNECTIONLOSS, sync and list. Use that znode if its ephemeralOwner is your current session.
+      Otherwise create another, but keep looking, and delete the first if it turns up.
     pitfall: pitfalls/trusting-an-empty-list
   - say: >
       The host loses her connection.

@@ -24,7 +24,54 @@ script:
   - say: Disconnected has come too late. Her write to ZooKeeper didn't commit, but a database would have taken it.
   - heal: all
   - until: alice is closed
-  - say: Stop at Disconnected, but don't rely on it. Protect anything outside ZooKeeper with a fencing token, such as your znode's czxid.
+  - bob: multi { create /token 0; create /music none }
+  - bob: multi { set -v 0 /token 1; set /music jazz }
+  - open: alice
+  - { alice: 'multi { check -v 0 /token; set /music polka }', expect: BADVERSION }
+  - say: >-
+      Here, /token and /music stand in for a database that has seen Bob's newer token, so it refuses Alice's write. Stop at Disconnected, but
+      don't rely on it. Protect anything outside ZooKeeper with a fencing token, such as your znode's czxid.
 expect: [owner of /host is bob, /show missing on all]
 begin: /host exists on all && bob is idle
 next: [pitfalls/token-on-writes-only, lessons/your-own-recipe]
+beats:
+  - say: >
+      Alice expects a warning.
+      She owns the ephemeral /host, so she's the host, and Bob is waiting for his turn. She'll stop at Disconnected, and
+      assumes that it comes before anyone can replace her.
+    draw: []
+    show: [alice, bob]
+    until: bob got ok from stat
+  - say: >
+      Her server is about to be cut off.
+      s1 will lose its links to the other servers, but Alice can still reach it. Nobody is paused, and all timeouts are
+      the defaults.
+    show: [alice, s1]
+    ask: Which will come first?
+    answers:
+      Alice gets Disconnected:
+        when: once alice is connecting
+        why: s1 keeps answering her heartbeats, but the leader doesn't hear of them, and expires her session.
+      Bob becomes the host:
+        when: bob got ok from create && never alice is connecting
+        why: s1 answers her heartbeats, but it's the leader that expires her session.
+    until: alice got alice from get
+    after: >
+      Now there are two hosts.
+      Bob has replaced Alice, but she's still connected, and s1 still shows her name.
+  - say: >
+      Disconnected comes too late.
+      s1 finally gives up on its leader, and drops Alice. Her write to ZooKeeper didn't commit, but a database would
+      have taken it while Bob was the host.
+    show: [alice, bob]
+    until: alice got CONNECTIONLOSS && alice is connecting
+  - say: >
+      The cure is a fencing token.
+      Stop at Disconnected, but also send a token that rises with each host, such as your znode's czxid. Here, /token
+      and /music stand in for a database. It has seen Bob's 1, so it refuses Alice's 0.
+    figure: clients
+    show: [alice, bob]
+    panes: [znodes]
+    withhold: [replies]
+    setup: { until: bob got ok from multi }
+    until: alice got BADVERSION

@@ -13,6 +13,7 @@ script:
   - bob: addWatch /soup
   - { bob: get /soup, expect: tomato }
   - disconnect: bob
+  - wait: 10ms # s1 sees the connection close, so it has nobody to notify
   - cut-off: bob
   - carol: set /soup peanut
   - let-back: bob
@@ -20,11 +21,45 @@ script:
   - wait: 5s
   - check: [bob received no events, no sessions expired]
   - say: Bob is back with the same session, and still has tomato in his cache. A persistent watch doesn't report what changed while he was away.
+  - bob: addWatch /soup
   - { bob: get /soup, expect: peanut }
   - carol: set /soup onion
   - until: bob received NodeDataChanged /soup
   - { bob: get /soup, expect: onion }
-  - say: >-
-      The watch still works, but only a read closes the gap. With addWatch, read everything that it covers after every reconnect, too. In a
-      new session, add the watch again first.
+  - say: After every reconnect, add the watch and read everything that it covers.
 begin: /soup exists on all && carol is idle
+beats:
+  - say: >
+      Bob expects an event for every change.
+      He puts a persistent watch on /soup, which stays set after it fires. He plans to keep a copy of the soup, and to
+      read again only after an event.
+    figure: clients
+    draw: []
+    show: [bob, carol]
+    panes: [znodes]
+    until: bob got ok from addWatch
+  - say: >
+      Bob will be away for a second.
+      He'll read "tomato", and then lose his connection. Carol will change the soup to peanut, and he'll come back with
+      the same session and watch.
+    show: [bob, carol]
+    panes: [znodes]
+    ask: Will Bob be notified?
+    answers:
+      Yes, once he's back:
+        when: bob got event
+        why: A standard watch would fire then, but a persistent one doesn't report what he missed.
+      No, never:
+        when: bob never got event
+        why: A persistent watch doesn't report what changed while he was away.
+    until: 5s
+    after: >
+      His copy is stale, and he can't tell.
+      The soup is peanut, but Bob still has tomato.
+  - say: >
+      The cure is to watch and read again.
+      After every reconnect, add the watch and read everything that it covers. Bob's read finds the peanut soup that he
+      missed, and the watch reports Carol's next change, to onion.
+    show: [bob, carol]
+    panes: [znodes]
+    until: bob got onion from get

@@ -31,9 +31,43 @@ script:
   - { carol: set /menu/allergens nuts, expect: CONNECTIONLOSS }
   - { carol: set /menu/allergens nuts, expect: ok }
   - { carol: create /menu/ready, expect: ok }
-  - say: >-
-      Hold a lock while you write. Start the changes only once the ready znode is deleted, and create that again only after every change has
-      succeeded. Write every znode each time, because the last writer may have stopped halfway. Or put the delete, the changes, and the create in one multi.
+  - say: Create the ready znode only after every change has succeeded.
 expect: [/menu/allergens = nuts on all]
 begin: /menu/allergens exists on all && carol is idle
 next: [lessons/half-a-menu]
+beats:
+  - say: >
+      Carol trusts the order of her requests.
+      Bob only reads the menu while /menu/ready exists. Carol will send two changes and then create that znode, without
+      checking replies. Requests run in order, so she expects it to prove that both changes happened.
+    figure: clients
+    draw: []
+    show: [bob, carol]
+    panes: [znodes]
+  - say: >
+      Her connection is about to drop.
+      She'll set the soup to peanut, the allergens to nuts, and create /menu/ready. The second request will be lost, and
+      her client will reconnect.
+    show: [bob, carol]
+    panes: [znodes]
+    withhold: [replies]
+    ask: What will Bob find?
+    answers:
+      No ready znode, so he waits:
+        when: bob got NONODE
+        why: A write that fails doesn't stop the next, so her create goes out on the new connection.
+      A ready menu that's half changed:
+        when: bob got peanut from get && bob got none from get
+        why: Writes stay in order, but one that fails doesn't stop the next.
+    until: bob got none from get
+    after: >
+      Bob trusts a dangerous menu.
+      It's marked as ready, with peanut soup and no allergens.
+  - say: >
+      The cure is to wait for the replies.
+      Create the ready znode only after every change has succeeded. Carol deletes it, and loses her write again. This
+      time she sees CONNECTIONLOSS, and repeats the write before she marks the menu as ready.
+    show: [bob, carol]
+    panes: [znodes]
+    withhold: [replies]
+    until: carol got ok from create && /menu/ready exists on all

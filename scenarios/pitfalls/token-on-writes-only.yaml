@@ -30,6 +30,42 @@ script:
   - { carol: 'multi { check -v 1 /token; set /seats 2 }', expect: BADVERSION }
   - { bob: 'multi { check -v 2 /token; set /seats 2 }', expect: ok }
   - say: >-
-      Carol was fenced out in time. Send your token with every request, starting with your first read. The database must check it, save it, and
-      handle the request in one atomic step.
+      Carol was fenced out in time. Under an exclusive lock, send your token with every request, starting with your first read. The database
+      must check it, save it, and handle the request in one atomic step.
 begin: /lock exists on all && bob is idle
+beats:
+  - say: >
+      Bob thinks a token on each write is enough.
+      To sell a seat, he takes the lock, reads the count, and writes it back plus one. Two znodes stand in for a
+      database: /seats is the count, and /token is the newest fencing token that it has seen.
+    figure: clients
+    draw: []
+    show: [bob, carol]
+    panes: [znodes]
+    until: bob got 0 from get
+  - say: >
+      Carol has taken over the lock.
+      Bob was slow, and his session expired. Carol has token 1, and has read 0 seats too, but her read carried no token.
+      Now Bob will write with token 0, and then Carol with token 1.
+    show: [bob, carol]
+    panes: [znodes]
+    setup: { until: carol got 0 from get }
+    ask: Will the database refuse Bob's write?
+    answers:
+      Yes, his token is old:
+        when: bob got BADVERSION
+        why: The database hasn't seen Carol's token yet, so Bob's 0 is still the newest.
+      No, both writes pass:
+        when: bob got ok from multi && carol got ok from multi
+        why: Carol's read didn't tell the database about her token.
+    until: carol got ok from multi
+    after: >
+      Two sales count as one.
+      Bob and Carol each sold a seat, but /seats says 1.
+  - say: >
+      The cure is to send the token with reads too.
+      Under an exclusive lock, present it with every request, starting with your first read. Now Carol loses the lock,
+      and Bob presents token 2 before he reads. Her late write is refused, so only his sale happens.
+    show: [bob, carol]
+    panes: [znodes]
+    until: bob got ok from multi

@@ -32,3 +32,34 @@ script:
       ephemeralOwner. You can lose it right after that, so you still need a fencing token.
 expect: [owner of /host is bob, /show missing on all]
 begin: /host exists on all && alice is idle
+beats:
+  - say: >
+      Alice trusts a session that resumes.
+      She owns the ephemeral /host, so she's the host. She stops when she's disconnected. But if she gets the same
+      session back, she assumes that she's still the host.
+    draw: []
+    show: alice
+  - say: >
+      Bob has replaced her.
+      Alice and s3 are cut off. The others elected a new leader, which expired her session, but s3 is slow to step down.
+      Alice will reconnect to s3, sync, and read /host.
+    show: [alice, s3]
+    setup: { until: bob got ok from create }
+    ask: What will s3 tell her?
+    answers:
+      Your session has expired:
+        when: alice is closed
+        why: s3 doesn't know that. It resumes her session and answers her sync without asking a quorum.
+      You're still the host:
+        when: alice got alice from get
+        why: s3 resumes her session and answers her sync without asking a quorum.
+    until: alice got alice from get
+    after: >
+      She would be a second host.
+      Her session resumed and /host shows her name, but only on a deposed leader.
+  - say: >
+      The cure is to wait for a write to succeed.
+      Only a write needs a quorum. Alice tries one, and it fails, so she never goes back to hosting. If yours succeeds,
+      check your znode's ephemeralOwner, and keep using a fencing token.
+    show: alice
+    until: alice got CONNECTIONLOSS && alice is connecting

@@ -33,3 +33,40 @@ script:
       as that znode exists, no other attempt can succeed.
 expect: [/orders has 3 children]
 begin: /orders exists on all && alice is idle
+beats:
+  - say: >
+      Alice trusts what a list doesn't show.
+      She orders by creating a sequential znode under /orders. After CONNECTIONLOSS, she syncs and lists. If her order
+      isn't there, she assumes that it never happened, and orders again.
+    draw: []
+    show: alice
+  - say: >
+      Her order committed, but the reply is lost.
+      s1 and s2 have it. s3 is cut off from them, and still thinks that it leads. Alice will reconnect to s3, sync, and
+      list /orders.
+    show: [alice, s3]
+    setup: { until: alice got CONNECTIONLOSS && /orders/soup-0000000000 exists on s1 }
+    ask: Will she find her order?
+    answers:
+      Yes, the sync catches s3 up:
+        when: alice got soup-0000000000 from ls
+        why: A sync catches a server up with its leader, and s3 thinks that it's the leader.
+      No, the list is empty:
+        when: otherwise
+        why: s3 answers her sync without asking a quorum, and it never got her order.
+    until: alice got ok from ls
+  - say: >
+      That's two soups.
+      Alice believes the empty list, and orders again on her next connection. Finding a write proves that it happened,
+      but not finding it proves nothing.
+    figure: clients
+    show: alice
+    panes: [znodes]
+    until: alice got ok from create && /orders/soup-0000000001 exists on all
+  - say: >
+      The cure is a receipt.
+      Create a persistent znode with a unique name in the same multi as the order, and simply retry. Alice orders tea,
+      and loses the reply again. Her retry runs into the receipt, so there's only one tea.
+    show: alice
+    panes: [znodes]
+    until: alice got NODEEXISTS

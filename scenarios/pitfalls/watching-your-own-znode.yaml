@@ -25,3 +25,38 @@ script:
       Give each candidate its own session. After NODEEXISTS, call stat -w. You've won if ephemeralOwner is your current session. Otherwise,
       try again when the watch fires, or at once after an error such as NONODE. A winner can be replaced without knowing it, so fence your writes.
 begin: alice is connected && bob is connected
+beats:
+  - say: >
+      NODEEXISTS seems to mean that you lost.
+      The first to create the ephemeral /mic is the host. Alice and Bob both take NODEEXISTS to mean that someone else
+      won, so they'd watch /mic and wait for their turn.
+    figure: clients
+    draw: [sessions]
+    show: [alice, bob]
+    panes: [znodes]
+  - say: >
+      Alice's reply got lost.
+      Her create succeeded, but all she got was CONNECTIONLOSS. She'll try again, and then Bob will try too.
+    show: [alice, bob]
+    panes: [znodes]
+    setup: { until: alice got CONNECTIONLOSS && /mic exists on all }
+    ask: Who will start the show?
+    answers:
+      Alice, who created /mic:
+        when: alice got ok from create
+        why: Her retry runs into her own znode, so she thinks that she lost.
+      Nobody:
+        when: alice got NODEEXISTS && bob got NODEEXISTS
+        why: Both get NODEEXISTS, because Alice's retry runs into her own znode.
+    until: 10s
+    after: >
+      Alice is waiting for herself.
+      She owns /mic and watches it, and her heartbeats keep it alive.
+  - say: >
+      The cure is to check the owner.
+      After NODEEXISTS, stat the znode. You've won if its ephemeralOwner is your current session, and otherwise you
+      wait. Alice finds her own session there, so she starts the show.
+    draw: [sessions, ephemeralOwner]
+    show: alice
+    panes: [znodes]
+    until: alice got ok from create && /show exists on all

@@ -4,6 +4,7 @@ import { joinWithAnd } from '../base/english.ts';
 import { defaultScenarioName } from '../scenario/header.ts';
 import { nearestName, type InputError } from '../scenario/input-error.ts';
 import { splitHeading } from '../scenario/lesson/beats.ts';
+import { isPitfall } from '../scenario/pitfall.ts';
 import { readYaml, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
 import {
   COURSE_PAGES,
@@ -132,7 +133,7 @@ function describeScenario(id: string, { scenarios }: CourseMaterial): CourseLess
   const [about] = splitHeading(field('about'));
 
   const beats = valueAt(plain, ['beats']);
-  if (Array.isArray(beats)) {
+  if (Array.isArray(beats) && !isPitfall(id)) {
     const challenges = beats.flatMap((beat, i) => (valueAt(beat, ['goal']) === undefined ? [] : [i + 1]));
     return { kind: 'lesson', id, title, about, challenges };
   }

@@ -28,11 +28,18 @@ const CHANGED_AFTER_0_10 = [
 
 const CHANGED_AFTER_0_12 = ['lessons/11-the-table-by-the-window', 'lessons/an-epoch-nobody-led'];
 
+const CHANGED_AFTER_0_15 = [
+  'pitfalls/leading-until-disconnected',
+  'pitfalls/no-read-after-reconnect',
+  'pitfalls/wiping-a-voter',
+];
+
 /**
  * Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old
  * text.
  */
 export function resolveLinkedName(id: string, version: string | null): string {
+  if (CHANGED_AFTER_0_15.includes(id) && predates(version, '0.16.0')) return id.replace(/^\w+/, LEGACY_DIRECTORY);
   if (id === 'bugs/zookeeper-3231' && predates(version, '0.14.0')) return `${LEGACY_DIRECTORY}/zookeeper-3231`;
   if (CHANGED_AFTER_0_12.includes(id) && predates(version, '0.13.0')) return resolveLegacyName(id);
   if (id === 'basics/best-log-wins' && predates(version, '0.12.0')) return `${LEGACY_DIRECTORY}/best-log-wins`;

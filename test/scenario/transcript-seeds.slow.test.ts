@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDemonstration } from '../../src/scenario/demonstration.ts';
 import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import { performsActions, splitHeading } from '../../src/scenario/lesson/beats.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { withoutSteps } from '../../src/scenario/pitfall.ts';
+import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
@@ -35,7 +38,7 @@ test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])(
 const PITFALLS = WITH_TRANSCRIPT.filter(([file]) => file.startsWith('scenarios/pitfalls/'));
 
 test.for(PITFALLS)('%s is a short demonstration that needs no special timeout, seed, or release', ([file, text]) => {
-  const scenario = parseScenario(text, file);
+  const scenario = parseScenario(withoutSteps(text), file);
   expect(isDemonstration(scenario.document)).toBe(true);
   expect(scenario.document.script!.length).toBeLessThanOrEqual(26);
   expect(text).not.toMatch(/\b(?:timeout|tickTime|syncLimit|seed|preset):/);
@@ -48,6 +51,35 @@ test.for(PITFALLS)('%s is a short demonstration that needs no special timeout, s
 
   const runs = seeds.flatMap((seed) => ['fixed', '3.9.5'].map((preset) => ({ seed, preset })));
   expect(runs.filter((options) => !runToEnd(openRun(scenario, options)).ok)).toEqual([]);
+});
+
+test.for(PITFALLS)(
+  '%s has three or four steps that watch its script, ask once, and end with the cure',
+  ([file, text]) => {
+    const scenario = parseScenario(text, file);
+    const { beats = [], ...demonstration } = scenario.document;
+    expect(parseScenario(withoutSteps(text), file).document).toEqual(demonstration);
+    expect([3, 4]).toContain(beats.length);
+    expect(performsActions(beats)).toBe(false);
+    expect(splitHeading(beats.at(-1)!.say)[0]).toMatch(/^The cure is /);
+
+    // The first answer is the belief, so the run has to refute it.
+    const refutations = beats.flatMap(({ answers = {} }) => Object.keys(answers).slice(1));
+    expect(refutations).toHaveLength(1);
+    for (const seed of sampleOf(['2', '1', '3', '4', '5', '6', '7'], 1)) {
+      const steps = [...checkLesson(scenario, { seed })];
+      expect(steps.flatMap(({ problem, answer }) => problem ?? answer ?? [])).toEqual(refutations);
+    }
+  },
+);
+
+test.for([
+  ['pitfalls/leading-until-disconnected', 'f995043f0a8ac058'],
+  ['pitfalls/no-read-after-reconnect', '35e2841562d9ed0e'],
+  ['pitfalls/wiping-a-voter', '982cff0a309484df'],
+] as const)('a link from 0.15.0 to %s replays as it ran', ([id, hash]) => {
+  expect(runToEnd(openRun(loadBuiltIn(resolveLinkedName(id, '0.15.0')))).traceHash).toBe(hash);
+  expect(resolveLinkedName(id, '0.16.0')).toBe(id);
 });
 
 test('an old link to the election demonstration replays as it ran', () => {

@@ -29,8 +29,8 @@ function look(session: Session, begun: readonly number[], isAnswered: boolean) {
   };
 }
 
-function playLesson(name: string) {
-  const session = openSession({ text: readFileSync(`scenarios/lessons/${name}.yaml`, 'utf8'), file: 'lesson.yaml' });
+function playLesson(name: string, folder = 'lessons') {
+  const session = openSession({ text: readFileSync(`scenarios/${folder}/${name}.yaml`, 'utf8'), file: 'lesson.yaml' });
   const begun: number[] = [];
   return activeBranch(session).run.scenario.document.beats!.map((beat) => {
     const starts: ReturnType<typeof look>[] = [];
@@ -130,4 +130,11 @@ test('no question comes with a console', () => {
 test('a process that has never sent a request has no countdown', () => {
   const { cards } = pictureOf(play(appText('master-failover'), 5, { pause: 'user' }, { pause: 'master2' }, 6));
   expect(cards.flatMap(({ names, countdown }) => (countdown === null ? [] : names))).toEqual(['master2']);
+});
+
+test("a stat's reply has its czxid or its owner, if the step draws that", () => {
+  const answersIn = (name: string) =>
+    playLesson(name, 'pitfalls').flatMap(({ after }) => after.replies.map(({ answer }) => answer));
+  expect(answersIn('sequence-number-as-token')).toContain('exists, czxid 1.10');
+  expect(answersIn('expired-means-gone')).toContain('exists, owned by Alice’s session 2, and the watch is set');
 });

@@ -71,6 +71,11 @@ test('the recap and the lessons each link to every pitfall, and to none that is 
   expect([new Set(ofRecap), new Set(ofLessons)]).toEqual([new Set(pitfalls), new Set(pitfalls)]);
 });
 
+test('each entry of the recap is one or two short sentences', () => {
+  const meanings = RECAP_SECTIONS.flatMap(({ terms }) => terms.map(([, meaning]) => meaning));
+  expect(meanings.filter((each) => each.split(' ').length > 25 || each.split('. ').length > 2)).toEqual([]);
+});
+
 test("a lesson lists its steps' pitfalls first, and each one once", () => {
   const beats = [{ pitfall: null }, { pitfall: 'pitfalls/b' }];
   expect(listPitfalls(beats, ['lessons/next', 'pitfalls/a', 'pitfalls/b'])).toEqual(['pitfalls/b', 'pitfalls/a']);

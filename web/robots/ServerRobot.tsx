@@ -3,6 +3,7 @@ import type { ComponentProps, ReactElement } from 'react';
 import type { LessonServer } from '../../src/view/lesson/view-model.ts';
 import { VOTE_FIELDS, type ElectionCandidate, type LessonElection } from '../../src/view/lesson/milestones.ts';
 import type { LogEntry, ZnodeCopy } from '../../src/view/lesson/server-data.ts';
+import { sequentialName } from '../text/application-picture.ts';
 import { LOG_ENTRY_STATE_LABELS, ROLE_CAPTIONS, VOTE_FIELD_LABELS } from '../text/lesson-stage.ts';
 import { personName, SERVER_TEXT } from '../text/robots.ts';
 import { visibleAcks, visibleLogEntries, visibleRefusal, visibleSync, type StepFocus } from './visible-details.ts';
@@ -143,17 +144,30 @@ function Queue({ queue }: { readonly queue: readonly ZnodeCopy[] }): ReactElemen
   return (
     <div className="robot-queue">
       <small>{first.slice(0, first.lastIndexOf('/') + 1)}</small>
-      {queue.map(({ path, owner, value, watchers }) => (
-        <div key={path} title={path}>
+      {queue.map((znode) => (
+        <div key={znode.path} title={znode.path}>
           <small>
-            <b>{Number(path.slice(-10))}</b> {owner === null ? value : personName(owner.client)}
+            <QueuePlace {...znode} />
           </small>
           <small>
-            <WatchSign watchers={watchers.map(personName)} />
+            <WatchSign watchers={znode.watchers.map(personName)} />
           </small>
         </div>
       ))}
     </div>
+  );
+}
+
+/** Returns its number and its owner or value. A number alone would look like a count, so that gets the whole name. */
+function QueuePlace({ path, owner, value }: ZnodeCopy): ReactElement {
+  const number = Number(path.slice(-10));
+  const label = owner === null ? value : personName(owner.client);
+  if (!label) return <b>{sequentialName(path.slice(path.lastIndexOf('/') + 1, -10), number)}</b>;
+
+  return (
+    <>
+      <b>{number}</b> {label}
+    </>
   );
 }
 

@@ -27,10 +27,12 @@ const SPARE_ROW = 10.5;
 const CAPTIONS_HEIGHT = 3.4;
 /** How far a count of acks extends from its robot's middle, in em. */
 const SIGN_REACH = 13.4;
+/** How much height a ring can lose before its robots touch, in em. */
+const FLATTENING_MAX = 4;
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 
-/** `hasLogs` leaves room for robots that show their logs. */
+/** Returns the positions for a stage of this size. `hasLogs` leaves room for robots that show their logs. */
 export function computeLessonLayout(size: Size, servers: number, clients: number, hasLogs: boolean): LessonLayout {
   return (size.width < NARROW_BELOW ? layOutInRows : layOutInRing)(size, servers, clients, hasLogs);
 }
@@ -42,7 +44,10 @@ function layOutInRing(size: Size, servers: number, clients: number, hasLogs: boo
   const rows = ringRows + spareRows * CLIENT_ROW;
   const em = Math.max(EM_MIN, Math.min(24, size.width / columns, size.height / rows));
   const width = Math.max(size.width, columns * em);
-  const height = Math.max(size.height, rows * em);
+
+  // In a short window, the ring flattens, so that its lowest robots keep their names in view.
+  const canFlatten = (servers === 4 || servers === 5) && !hasLogs;
+  const height = Math.max(size.height, (canFlatten ? rows - FLATTENING_MAX : rows) * em);
   const ringHeight = height - spareRows * CLIENT_ROW * em;
   const slack = Math.min(10 * em, ringHeight - ringRows * em);
   const top = (ringHeight - ringRows * em - slack) / 2 + 1.6 * em;

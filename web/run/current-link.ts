@@ -1,5 +1,6 @@
 /** Describes the shown run as a link. */
 import type { RunLink, LinkOverrides } from '../../src/scenario/link.ts';
+import { isPitfall } from '../../src/scenario/pitfall.ts';
 import type { Overrides } from '../protocol/protocol.ts';
 import { isRunPlaying } from '../store/playback.ts';
 import { clickOrigins, type State } from '../store/state.ts';
@@ -14,6 +15,9 @@ import { formatLessonProgress } from './lesson-progress.ts';
 export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().lessonProgress === null): RunLink {
   const { scenario, run, cursor, clicks, internalError, lessonProgress } = getState();
   const { id, text, overrides, isOwn } = scenario;
+
+  // Without a moment, a pitfall's link would open its steps.
+  const hasSteps = run !== null && (run.beats.length > 0 || (isPitfall(id) && isOnTheWay));
   return {
     scenario: id === null ? { text } : { name: id },
     // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run
@@ -29,7 +33,7 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
     hash: isOnTheWay || internalError !== null ? null : cursor.hash,
     ...(!isOnTheWay && refineMoment(getState())),
     marks: [],
-    lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(lessonProgress, scenario.id),
+    lesson: hasSteps ? formatLessonProgress(lessonProgress, id) : null,
     engine: VERSION,
   };
 }

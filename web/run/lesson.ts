@@ -10,7 +10,7 @@ import { showCounterpart, switchBugs } from './bug-toggle.ts';
 import { halt, move, send } from './controller.ts';
 import { UNPLAYED, beatStart } from './first-beat.ts';
 import { hasBeatStart, type StepAddress } from './lesson-progress.ts';
-import { loadRun } from './load-run.ts';
+import { loadRun, reloadShownRun } from './load-run.ts';
 import { showPage } from './navigate.ts';
 import { dismiss } from './notify.ts';
 import { enqueue, type Operation, type Turn } from './queue.ts';
@@ -63,6 +63,11 @@ export async function leaveLesson(turn: Turn): Promise<void> {
   const showsServers = getState().stage.application !== null && currentStep(getState())?.figure !== 'clients';
   update((draft) => void Object.assign(draft, { lessonProgress: null, showsServers }));
   showPage('workbench');
+}
+
+/** Reopens a pitfall whose steps the reader has left, at the same event. They may have begun since this was queued. */
+export async function reopenAsDemonstration(turn: Turn): Promise<void> {
+  if (getState().lessonProgress === null) await reloadShownRun(turn);
 }
 
 export async function nextBeat(turn: Turn): Promise<void> {

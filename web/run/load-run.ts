@@ -2,6 +2,7 @@
 import { castDraft, type Draft } from 'immer';
 import { replaceClicksSection, type ManualAction, type ActionOrigins } from '../../src/scenario/click.ts';
 import { scenarioKind } from '../../src/scenario/header.ts';
+import { isPitfall, withoutSteps } from '../../src/scenario/pitfall.ts';
 import { isRecordingFile } from '../../src/simulation/recording-format.ts';
 import type { BranchInfo, Overrides, RunInfo, WorkerReply } from '../protocol/protocol.ts';
 import { EMBEDDED, isEmbedded } from '../store/embed.ts';
@@ -72,20 +73,9 @@ const EARLIER_RUNS_MAX = 20;
  * previous run stays until the new one is open. `requested` is the state in which the user asked for it.
  */
 export async function loadRun(turn: Turn, options: OpenRunOptions, requested = getState()): Promise<boolean> {
-  const {
-    id,
-    text,
-    seed,
-    overrides = {},
-    clicks,
-    origins,
-    branches,
-    head,
-    lesson,
-    servers = null,
-    isOwn = false,
-  } = options;
+  const { id, seed, overrides = {}, clicks, origins, branches, head, lesson, servers = null, isOwn = false } = options;
 
+  const text = opensAsDemonstration(options) ? withoutSteps(options.text) : options.text;
   const event = options.event ?? parseLessonProgress(lesson ?? '', id)?.begun.at(-1)?.event ?? null;
   const file = id === null ? 'scenario' : `${id}.yaml`;
 
@@ -110,7 +100,7 @@ export async function loadRun(turn: Turn, options: OpenRunOptions, requested = g
   turn.signal.throwIfAborted();
   update((draft) => void (draft.startingServers = null));
 
-  if (reply.type === 'opened') await enterRun(turn, reply, { ...options, event }, requested);
+  if (reply.type === 'opened') await enterRun(turn, reply, { ...options, text, event }, requested);
   else await reportRefusal(turn, reply, options, requested);
   return reply.type === 'opened';
 }
@@ -128,7 +118,7 @@ export async function loadOtherRun(turn: Turn, options: OpenRunOptions, requeste
   return loadRun(turn, { ...options, onShown }, requested);
 }
 
-/** Loads the run that the page shows, because the worker no longer has it. */
+/** Loads the run that the page shows, because the worker no longer has it, or has it in another form. */
 export async function reloadShownRun(turn: Turn): Promise<void> {
   const state = getState();
   const { scenario, run, clicks, cursor, lessonProgress, route } = state;
@@ -224,6 +214,13 @@ export async function beginRun(
 
 function isInMidst({ lesson = null, event }: Pick<OpenRunOptions, 'lesson' | 'event'>): boolean {
   return (lesson !== null && parseStepAddress(lesson, null) === null) || (event ?? 0) > 0;
+}
+
+/** Whether it's a pitfall that opens without its steps, because the user has left them or asks for a certain moment. */
+function opensAsDemonstration(options: OpenRunOptions): boolean {
+  const { id, lesson, event, clicks } = options;
+  if (!isPitfall(id) || parseLessonProgress(lesson ?? '', id) !== null) return false;
+  return isInMidst(options) || event !== null || clicks.length > 0;
 }
 
 function scenarioOf({ id, text, overrides = {}, isOwn = false }: OpenRunOptions): State['scenario'] {

@@ -1,4 +1,5 @@
 /** Opens pages, panes, and popups. None of this changes the run. */
+import { isPitfall } from '../../src/scenario/pitfall.ts';
 import { takeFocus } from '../browser/focus.ts';
 import { TOUCH_QUERY } from '../browser/use-media.ts';
 import { EMBEDDED } from '../store/embed.ts';
@@ -19,9 +20,10 @@ import { enterPage, leavePage } from './address-bar.ts';
 import { prefersReducedMotion } from './clock.ts';
 import { pause, refreshFrame } from './controller.ts';
 import { play } from './play.ts';
+import { enqueue } from './queue.ts';
 
 export function showPage(page: PageName, id = ''): void {
-  const { route, playback, live, lessonProgress } = getState();
+  const { route, playback, live, lessonProgress, scenario, run } = getState();
   if (showsRun(page)) leavePage();
   else {
     pause();
@@ -40,6 +42,11 @@ export function showPage(page: PageName, id = ''): void {
   });
 
   refreshFrame();
+  const hasLeftSteps = page === 'workbench' && lessonProgress === null && run?.beats.length !== 0;
+  if (hasLeftSteps && isPitfall(scenario.id)) {
+    void enqueue(async (turn) => (await import('./lesson.ts')).reopenAsDemonstration(turn));
+  }
+
   // A run with background traffic stops while another page hides it, so resume it on return to the workbench.
   const hasTraffic = lessonProgress === null && live.clients.some(({ traffic }) => traffic !== null);
   if (

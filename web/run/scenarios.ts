@@ -1,6 +1,7 @@
 /** Scenarios that come with the page. A scenario's id is its path below `scenarios` without the extension. */
 import { resolveLegacyName } from '../../src/scenario/legacy-names.ts';
-import { readHeaderField } from '../../src/scenario/header.ts';
+import { readHeaderField, scenarioKind } from '../../src/scenario/header.ts';
+import { isPitfall } from '../../src/scenario/pitfall.ts';
 import { EMBEDDED } from '../store/embed.ts';
 
 export interface LibraryScenario {
@@ -67,4 +68,8 @@ export function findScenario(id: string): LibraryScenario | null {
     scenarios.find((scenario) => scenario.id === resolveLegacyName(id)) ??
     null
   );
+}
+
+export function countsAsLesson(scenario: LibraryScenario | null): boolean {
+  return scenario !== null && scenarioKind(scenario.text) === 'lesson' && !isPitfall(scenario.id);
 }

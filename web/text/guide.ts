@@ -60,5 +60,9 @@ export const GUIDE_TEXT = {
   tries: 'Now break it yourself',
   pitfall: 'Pitfall',
   pitfalls: 'Pitfalls',
+  backToRecap: 'Back to the recap',
+  /** A lesson outside the course has the number 0. */
+  backToStep: (lesson: number, step: number): string =>
+    lesson === 0 ? `Back to step ${step}` : `Back to lesson ${lesson}, step ${step}`,
   related: 'Related',
 } as const;

@@ -24,7 +24,7 @@ export const RECAP_TEXT = {
 interface Section {
   readonly title: string;
   readonly lessons: readonly string[];
-  /** A rule that has limits ends with the IDs of the scenarios that show them. */
+  /** A meaning is one or two short sentences. Its limits are in the pitfalls that follow it, or in the reference. */
   readonly terms: readonly (readonly [term: string, meaning: string, ...pitfalls: `pitfalls/${string}`[]])[];
 }
 
@@ -39,10 +39,14 @@ export const RECAP_SECTIONS: readonly Section[] = [
       'lessons/a-moment-that-never-was',
     ],
     terms: [
-      ['Ensemble', 'The servers. With 2f + 1 voters, it tolerates f crashes. A reconfig changes its members.'],
+      ['Ensemble', 'The servers, which a reconfig can change. With 2f + 1 voters, it tolerates f crashes.'],
       [
         'Consensus',
         'Getting servers to agree despite failures. Zab, Paxos, and Raft all solve it with overlapping quorums.',
+      ],
+      [
+        'Replicated state machine',
+        'Servers that start alike and apply the same writes in the same order, so they reach the same state.',
       ],
       ['Quorum', 'A majority of the voters. Observers serve clients too, but they don’t vote.'],
       ['Leader', 'Puts all writes in order. Followers forward their clients’ writes to it.'],
@@ -183,7 +187,7 @@ export const RECAP_SECTIONS: readonly Section[] = [
       ],
       [
         'Liveness, durability',
-        'The paper promises service while a majority can communicate, and durability if a quorum recovers. But a partial partition can block elections, and one wiped server that votes can lose a write.',
+        'Service continues while a majority is connected and can elect a leader. Committed writes last while the disks keep their data.',
         'pitfalls/counting-on-a-majority',
         'pitfalls/wiping-a-voter',
       ],
@@ -196,24 +200,13 @@ export const RECAP_SECTIONS: readonly Section[] = [
       ['Znode', 'A node in the tree, with a path, a small value, and possibly children.'],
       [
         'Ephemeral, sequential',
-        'An ephemeral znode is deleted when its session ends, and can’t have children. A sequential one gets its parent’s 32-bit counter added to its name.',
-      ],
-      [
-        'Container, TTL',
-        'A container is deleted some time after its last child. A TTL znode is deleted once it’s childless and unchanged for long enough.',
+        'An ephemeral znode is deleted when its session ends. A sequential one gets its parent’s counter added to its name.',
       ],
       [
         'Stat, version',
-        'A znode’s metadata, including czxid, mzxid, and ephemeralOwner. Pass the version to make a write conditional. A znode that’s created again starts at version 0.',
+        'A znode’s metadata, including czxid, mzxid, and ephemeralOwner. Pass the version to make a write conditional.',
       ],
-      [
-        'ACL',
-        'Says who may read, write, or administer a znode, and create or delete its children. They don’t inherit it.',
-      ],
-      [
-        'Quota',
-        'Warns when a subtree stores too much, or refuses if it’s a hard, enforced one, which a multi or a burst can still overshoot. It doesn’t limit writes per second, and all tenants share one log.',
-      ],
+      ['ACL', 'Says who may do what with a znode. Its children don’t inherit it.'],
       ['Multi', 'Several operations that succeed or fail together.'],
     ],
   },
@@ -223,22 +216,19 @@ export const RECAP_SECTIONS: readonly Section[] = [
     terms: [
       [
         'Session',
-        'Belongs to the ensemble, so it survives reconnecting in time. Heartbeats keep it alive, if the leader hears of them.',
+        'Belongs to the ensemble, so it survives reconnecting in time. Heartbeats that reach the leader keep it alive.',
       ],
       ['Session timeout', 'Negotiated on connecting, by default between 2 and 20 ticks (tickTime).'],
       [
         'Disconnected, Expired',
-        'After Disconnected, the session may still be alive. After Expired, you can’t use it again, but the servers may not have deleted its ephemeral znodes yet.',
+        'After Disconnected, the session may still be alive. After Expired, you can’t use it again.',
         'pitfalls/expired-means-gone',
       ],
-      [
-        'CONNECTIONLOSS',
-        'The outcome of a request is unknown, and a write can still commit later. Only retry what’s safe to repeat.',
-      ],
+      ['CONNECTIONLOSS', 'The request may have taken effect, and still can. Only retry what’s safe to repeat.'],
       ['Watch', 'A one-time trigger on a znode’s data or children. The event doesn’t include the new value.'],
       [
         'Persistent watch',
-        'Set with addWatch. It stays set after it fires, and it can be recursive. It doesn’t report what you missed, so read again after every reconnect.',
+        'Stays set after it fires, and can be recursive. After every reconnect, call addWatch and read again.',
         'pitfalls/no-read-after-reconnect',
       ],
       ['Chroot', 'A path at the end of the connect string. All of the client’s paths are relative to it.'],
@@ -249,23 +239,20 @@ export const RECAP_SECTIONS: readonly Section[] = [
     lessons: ['lessons/07-lightning', 'lessons/08-bob-in-the-rain', 'lessons/half-a-menu'],
     terms: [
       ['Linearizable writes', 'Writes take effect one at a time, in an order consistent with real time.'],
-      [
-        'Sequential consistency',
-        'A session’s successful updates apply in the order sent (FIFO client order). One that ended in CONNECTIONLOSS may be missing, or in real releases, land after later ones until the session ends.',
-      ],
+      ['Sequential consistency', 'A session’s successful updates apply in the order sent (FIFO client order).'],
       ['Atomicity', 'An update succeeds or fails as a whole.'],
       [
         'Single system image',
         'A session’s replies never have older data than its earlier replies, even after it changes servers.',
       ],
-      ['Reliability', 'An applied update stays until another one overwrites it, unless a disk or a bug loses it.'],
+      ['Reliability', 'An applied update stays until another one overwrites it, as long as the disks keep their data.'],
       [
         'Timeliness',
-        'The Programmer’s Guide promises that within a time bound, a client either sees a change or notices an outage. Timeouts catch only silence, so a pause, a slow clock, or a server that falls ever further behind escapes the bound.',
+        'A client notices a silent server within its timeout. Nothing limits how far a responsive one can lag.',
       ],
       [
         'Stale read, sync',
-        'Reads are local, so they can lag. A sync catches the server up with its leader, which may have been replaced. After a successful write, your session sees everything committed before that write.',
+        'After a successful write, your session sees everything committed before it. Otherwise reads can lag, and sync only catches up with the server’s leader.',
       ],
     ],
   },
@@ -281,34 +268,34 @@ export const RECAP_SECTIONS: readonly Section[] = [
     terms: [
       [
         'Configuration, rendezvous',
-        'Agree on a path. Watch it with exists, which works even if it’s missing, and then read it. Start over after each event, lost connection, or new session.',
+        'Agree on a path, watch it with exists, and read it. Start over after each event, error, or new session.',
         'pitfalls/no-watch-after-nonode',
       ],
       [
         'Ready znode',
-        'A writer takes a lock, deletes the ready znode if it’s there, writes every znode, and creates it again, each stage once the last has succeeded. The lock makes even its own restart wait for the old session to end. A reader watches it, reads if it exists, and starts over after an event or an error.',
+        'One writer deletes it, and recreates it once every change has succeeded. Readers check that its czxid is the same before and after reading.',
         'pitfalls/ready-before-the-replies',
       ],
       [
         'Counter',
-        'Read, then write with that version, and repeat after BADVERSION. To make a retry safe, create a receipt with a unique name in the same multi. Keep the counter and the receipts.',
+        'Read, write with that version, and repeat after BADVERSION. A unique, persistent receipt in the same multi makes a retry safe.',
       ],
       [
         'Group membership',
-        'Each member creates an ephemeral child in every session. Others list the children with a watch, again after each event, error, or new session. A dead member is listed until its session expires.',
+        'Each member creates an ephemeral child in every session. Others list the children with a watch.',
       ],
       [
         'Lock, election',
-        'Create an ephemeral, sequential child with a unique ID in its name, and list. The lowest number wins, until the counter overflows. The rest watch the znode just ahead, which avoids the herd effect, and list again. To release, retry the delete until it’s gone.',
+        'Create an ephemeral, sequential child, and list. The lowest number wins, and the rest each watch the znode just ahead, avoiding the herd effect.',
       ],
       ['Read/write lock', 'A writer waits for every lower znode, and a reader only for lower writers.'],
       [
         'Double barrier',
-        'Create an ephemeral child. The first to count enough creates a ready znode, which starts everyone. Delete your child when you’re done, and leave once all are gone. An expired member counts as done. Use new paths for each round.',
+        'Create an ephemeral child, and start when whoever counts enough creates a ready znode. Delete your child afterward, and leave once all are gone.',
       ],
       [
         'Queue',
-        'Add persistent, sequential children. A consumer claims one with an ephemeral znode, does the work, and deletes both in one multi. An item can still be done twice, so make that harmless.',
+        'Add persistent, sequential children. A consumer claims one with an ephemeral znode, does work that’s safe to repeat, and deletes both in one multi.',
       ],
     ],
   },
@@ -320,39 +307,36 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'After an event',
         'Read again. The event doesn’t say what’s true now, and a standard watch has to be set again.',
       ],
-      [
-        'When you set a watch',
-        'Check the reply. If the znode is already gone, no event will tell you, and a get or a list that fails sets no watch.',
-      ],
+      ['When you set a watch', 'Check the reply. A get or a list that fails sets no watch.'],
       [
         'After CONNECTIONLOSS',
-        'If you were creating a lock znode, sync and list to look for its unique ID. Finding it proves that the create happened. Otherwise it can turn up for as long as your session lasts, so keep looking, and delete any extra.',
+        'Look for your lock znode by the unique ID in its name. If it’s missing, create another, and delete any extra that turns up.',
         'pitfalls/trusting-an-empty-list',
       ],
       [
         'After NODEEXISTS',
-        'The ephemeral znode may be yours, from a create whose reply was lost. If its ephemeralOwner isn’t your current session, wait for it to go.',
+        'An ephemeral znode is yours only if its ephemeralOwner is your current session. Use that test for any znode that you find.',
         'pitfalls/watching-your-own-znode',
       ],
       [
         'After Disconnected',
-        'Stop acting as the holder. You may have been replaced already, and a deposed leader still accepts your session. Resume only once a multi that checks your uniquely named znode succeeds.',
+        'Stop acting as the holder. Resume only once a multi that checks your znode succeeds.',
         'pitfalls/leading-until-disconnected',
         'pitfalls/trusting-a-resumed-session',
       ],
       [
         'After Expired',
-        'Your watches are gone. Open a new session, and start over. A write that ended in CONNECTIONLOSS can still commit.',
+        'A session’s writes commit before its ephemeral znodes are deleted, or never. Open a new session, and start over.',
         'pitfalls/expired-means-no-writes',
       ],
       [
         'Before every write',
-        'You may have been replaced without knowing it. Check your znode in the same multi. That only tests its name, so the name needs an ID that’s never reused.',
+        'You may have been replaced. Check your znode in the same multi, and never reuse its name.',
         'pitfalls/checking-a-reused-name',
       ],
       [
         'Outside ZooKeeper',
-        'Send your znode’s czxid as a fencing token with every request, including reads. The other system must refuse any token below the highest that it has seen. A sequence number restarts if its parent is created again.',
+        'Under an exclusive lock, send your znode’s czxid as a fencing token with every request. The other system refuses tokens below the highest seen.',
         'pitfalls/token-on-writes-only',
         'pitfalls/sequence-number-as-token',
       ],

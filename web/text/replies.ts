@@ -1,8 +1,8 @@
 /** What a lesson's client has asked and heard. */
-import type { ClientUpdate, LessonClient } from '../../src/view/lesson/client-activity.ts';
+import type { ClientUpdate, LessonClient, SessionOwner } from '../../src/view/lesson/client-activity.ts';
 import type { OngoingFault } from '../../src/view/record/lane-history.ts';
 import { sequentialName } from './application-picture.ts';
-import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
+import { CLIENT_TEXT, personName, SERVER_TEXT } from './robots.ts';
 
 export interface Reply {
   readonly kind: ClientUpdate['kind'] | 'watching' | 'waiting' | 'state';
@@ -25,9 +25,9 @@ export const CLIENTS_TEXT = {
   withheldTree: 'The znodes are hidden until you answer.',
 } as const;
 
-/** `details` are those that the step draws. A reply that leaves a watch is no failure, even if it's NONODE. */
+/** Returns a reply with the `details` that the step draws. One that leaves a watch is no failure, even if it's NONODE. */
 export function describeReply(update: ClientUpdate, details: readonly string[]): Reply {
-  const { kind, request, text, watched, created, version, latencyUs } = update;
+  const { kind, request, text, watched, created, version, stat, latencyUs } = update;
   if (kind === 'notified') return { kind, heading: CLIENT_TEXT.notified(request), answer: text, path: request };
   if (kind === 'rewatch') return { kind, heading: CLIENT_TEXT.rewatch, answer: CLIENT_TEXT.lastZxid(text) };
 
@@ -42,11 +42,17 @@ export function describeReply(update: ClientUpdate, details: readonly string[]):
   const parts = [
     outcome,
     details.includes('versions') && version !== undefined ? ` ${CLIENTS_TEXT.version(version)}` : '',
+    details.includes('czxid') && stat !== undefined ? `, czxid ${stat.czxid}` : '',
+    details.includes('ephemeralOwner') ? describeOwner(stat?.owner ?? null) : '',
     details.includes('latency') && latencyUs !== undefined ? CLIENT_TEXT.took(latencyUs) : '',
     watched === undefined ? '' : ', and the watch is set',
   ];
 
   return { kind: watched === undefined ? kind : 'watching', heading: request, answer: parts.join('') };
+}
+
+function describeOwner(owner: SessionOwner | null): string {
+  return owner === null ? '' : `, owned by ${personName(owner.client)}’s ${CLIENTS_TEXT.session(owner.number)}`;
 }
 
 export function joinNotifications(notifications: readonly Reply[]): Reply {

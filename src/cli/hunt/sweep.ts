@@ -25,6 +25,7 @@ import { flagName, parseRunOptions } from '../io/run-options.ts';
 import { isFolder } from '../io/scenario-files.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { warnOfUnplayedSteps } from '../io/unplayed-steps.ts';
 import { selectSetting } from '../io/variables.ts';
 import { requestedBudgetMs, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
@@ -163,6 +164,7 @@ async function readSweptScenario(
   );
 
   warnOfAssumedReleases(terminal, chosen.preset, own);
+  warnOfUnplayedSteps(terminal, own);
   let changed = writeSweptText(own, chosen, link?.clicks ?? []);
 
   // Findings are saved in another folder.

@@ -16,6 +16,7 @@ import { readRunInput } from '../io/run-input.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import { HUNT_FILE, isFolder, scenariosIn } from '../io/scenario-files.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { warnOfUnplayedSteps } from '../io/unplayed-steps.ts';
 import {
   confirmFiles,
   listRealRuns,
@@ -61,6 +62,7 @@ async function confirmWithServer(
   const { scenario, options } = await readRunInput(named, flags, terminal);
   checkRealServerName(real, scenario);
   warnOfAssumedReleases(terminal, options.preset, scenario);
+  warnOfUnplayedSteps(terminal, scenario);
   const classPath = checkFlags(flags);
   const { signal } = terminal;
 
@@ -86,6 +88,7 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
   // A file that can't be read is an error here, and stdin can be read only once.
   const input = await readRunInput(named, flags, terminal);
   warnOfAssumedReleases(terminal, input.options.preset, input.scenario);
+  warnOfUnplayedSteps(terminal, input.scenario);
   const classPath = checkFlags(flags);
   const { signal } = terminal;
   const release = detectRelease(classPath);
@@ -157,12 +160,15 @@ async function confirmDirectory(
     preset: release.preset,
     real: flags.real,
     isInterrupted: () => terminal.breathe(),
-    read: (name, isFallback) => {
+    read: async (name, isFallback) => {
       const heading = isFallback
         ? `  its bug's own scenario, ${name}`
         : `${files.indexOf(name) + 1} of ${files.length}: ${relative(named, name)}`;
       tell(heading);
-      return readRunInput(name, isFallback ? {} : flags, terminal);
+
+      const input = await readRunInput(name, isFallback ? {} : flags, terminal);
+      warnOfUnplayedSteps(terminal, input.scenario);
+      return input;
     },
     run: (name, { scenario, options }, real, isFallback) => {
       const keepIn =

@@ -6,6 +6,7 @@
 import { parseDuration } from '../../base/duration.ts';
 import { hashString } from '../../base/hash.ts';
 import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';
+import { isPitfall } from '../pitfall.ts';
 
 /** Condition of an answer that is right if no other answer is. */
 export const FALLBACK_ANSWER_CONDITION = 'otherwise';
@@ -89,8 +90,16 @@ export function conclusionOf({ after }: LessonBeat): Conclusion | null {
 /** Returns a lesson's pitfalls: those that its steps link to, and then those under `next`, which belong to no one step. */
 export function listPitfalls(beats: readonly { readonly pitfall: string | null }[], next: readonly string[]): string[] {
   const ofSteps = beats.flatMap(({ pitfall }) => pitfall ?? []);
-  return [...new Set([...ofSteps, ...next.filter((id) => id.startsWith('pitfalls/'))])];
+  return [...new Set([...ofSteps, ...next.filter(isPitfall)])];
 }
+
+/** Whether any step performs an action, or lets the reader do so. Otherwise, the steps only watch the script. */
+export function performsActions(beats: readonly LessonBeat[]): boolean {
+  const lines = beats.flatMap((beat) => [...toScriptLineList(beat.setup), ...toScriptLineList(beat.do)]);
+  return !lines.every(isWaitLine) || beats.some(({ goal, bugs }) => (goal ?? bugs) !== undefined);
+}
+
+export const isWaitLine = (line: Readonly<Record<string, unknown>>): boolean => 'wait' in line || 'until' in line;
 
 /** Splits a step's text into its first sentence and the rest. */
 export function splitHeading(text: string): readonly [heading: string, rest: string] {

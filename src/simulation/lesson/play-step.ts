@@ -11,6 +11,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import {
   beatDurationUs,
   FALLBACK_ANSWER_CONDITION,
+  isWaitLine,
   listLessonAnswers,
   STEP_WAIT_MAX_US,
   substituteNamesInValue,
@@ -84,8 +85,6 @@ export function playStep(host: StepHost, start: StepPosition, { until, stops }: 
 }
 
 type WrittenLine = Readonly<Record<string, unknown>>;
-
-const isWaitLine = (line: WrittenLine): boolean => 'wait' in line || 'until' in line;
 
 /** The time at which the line is due, as far as is known now; Infinity while its condition is false. */
 function lineTime({ history, context }: StepHost, line: WrittenLine, since: number): number {

@@ -133,3 +133,18 @@ test("a failed step's story has the lesson's actions, and ends where the step di
   expect(out).toMatch(/until step 2 stops at .*\n[^]*s1 +is killed[^]*set \/note 8/);
   expect(out).not.toContain('/note 9');
 });
+
+test.for([
+  ['hunt', '--sweep', '--budget', '1ms'],
+  ['confirm', '--jar', 'missing.jar'],
+  ['confirm', '--jar', 'missing.jar', '--real', 's1'],
+])('%s says that it leaves out steps that act, but not those that only watch', async ([command, ...flags]) => {
+  const file = join(directory, 'steps.yaml');
+  const hasNotice = async (lines: string): Promise<boolean> => {
+    writeFileSync(file, `${HEAD}  - { say: One., ${lines} }\n`);
+    return (await zablab([command!, file, ...flags])).err.includes('plays only the script');
+  };
+
+  expect(await hasNotice('do: { kill: s1 }')).toBe(true);
+  expect(await hasNotice('setup: { wait: 1s }, until: 1s')).toBe(false);
+});

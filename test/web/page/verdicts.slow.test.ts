@@ -53,13 +53,31 @@ test("at each of a bug's steps, the fix has the same time, and both the way back
 });
 
 test('a demonstration that expects a violation is told by its own lines, which end with the cure', async () => {
-  const page = await openPage('#s=pitfalls/wiping-a-voter');
+  const page = await openPage('#s=pitfalls/wiping-a-voter&lesson=left');
   expect(toldViolation(page.getState())).toBeNull();
 
   page.goTo(page.getState().outlook.end!.event);
   await page.settle();
   expect(page.getState().explanation).not.toBeNull();
   expect(toldViolation(page.getState())).toBeNull();
+});
+
+test("a pitfall opens in its steps, and is a demonstration in the workbench or at a link's moment", async () => {
+  const formOf = ({ getState }: VirtualPage) => {
+    const { lessonProgress, run, cursor } = getState();
+    return { step: lessonProgress?.beat, isDemonstration: run!.isDemonstration, event: cursor.event };
+  };
+
+  const page = await openPage('#s=pitfalls/no-watch-after-nonode&lesson=2');
+  const { event } = page.getState().cursor;
+  expect(formOf(page)).toEqual({ step: 1, isDemonstration: false, event });
+
+  page.showPane('story');
+  await page.settle();
+  expect(formOf(page)).toEqual({ step: undefined, isDemonstration: true, event });
+
+  const linked = await openPage(`#s=pitfalls/no-watch-after-nonode&e=${event}`);
+  expect(formOf(linked)).toEqual(formOf(page));
 });
 
 test("an earlier run's fix isn't mistaken for this run's", async () => {

@@ -93,7 +93,7 @@ function Terms({ terms }: Pick<(typeof RECAP_SECTIONS)[number], 'terms'>): React
             {' '}
             {meaning}
             {pitfalls.map((id) => (
-              <PitfallNote key={id} id={id} />
+              <PitfallNote key={id} id={id} place={placeName(term)} />
             ))}
           </dd>
         </div>

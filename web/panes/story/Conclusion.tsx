@@ -1,11 +1,10 @@
 /** The end of a scenario's guide: the answer to its question, what didn't happen, and what to try next. */
 import type { ReactElement } from 'react';
-import { scenarioKind } from '../../../src/scenario/header.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { openFromLibrary } from '../../run/open-run.ts';
 import { performSuggestion } from '../../run/perform-action.ts';
-import { findScenario } from '../../run/scenarios.ts';
+import { countsAsLesson, findScenario } from '../../run/scenarios.ts';
 import { isLeftOut } from '../../store/site-course.ts';
 import { useStore } from '../../store/store.ts';
 import { STORY_TEXT } from '../../text/story.ts';
@@ -16,7 +15,7 @@ export function Conclusion({ run: { answer, points, tries, next } }: { readonly 
   const unseen = points.filter((_, i) => seen?.[i]?.event === null);
   const scenarios = next
     .flatMap((id) => findScenario(id) ?? [])
-    .filter(({ id, text }) => scenarioKind(text) !== 'lesson' || !isLeftOut(id));
+    .filter((scenario) => !countsAsLesson(scenario) || !isLeftOut(scenario.id));
   const fill = useNames();
 
   return (

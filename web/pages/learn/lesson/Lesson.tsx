@@ -1,6 +1,7 @@
 /** The text of a lesson's step, its question or challenge, and the buttons to go back and forward. */
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
 import { lessonNumber } from '../../../../src/lab/course.ts';
+import { isPitfall } from '../../../../src/scenario/pitfall.ts';
 import type { RunInfo } from '../../../protocol/protocol.ts';
 import { SOLVED_BY_READER, beginBeat, endBeat } from '../../../run/beat.ts';
 import { nextBeat, returnToBeat, showSolution, pressInBeat } from '../../../run/lesson.ts';
@@ -11,6 +12,7 @@ import { addressOf } from '../../../store/route.ts';
 import { currentCourse } from '../../../store/site-course.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
+import { readPitfallOrigin } from '../pitfall-origin.ts';
 import { AnswerChoices } from './Choices.tsx';
 import { Checklist } from './Checklist.tsx';
 import { ChallengeClock } from './ChallengeClock.tsx';
@@ -37,11 +39,12 @@ export function Lesson({
   prompt,
 }: Props & { readonly share: ReactElement; readonly prompt: ReactElement | null }): ReactElement {
   const id = useStore((state) => state.scenario.id);
-  const number = lessonNumber(currentCourse(), id);
   const isLast = progress.beat === run.beats.length - 1;
   const isAtEnd = isLast && (progress.phase === 'over' || beat.isStill);
   const box = useRef<HTMLElement>(null);
   const onward = findOnward(id, run);
+  const leadsOn = isAtEnd && onward !== null;
+  const leadsBack = isAtEnd && isPitfall(id) && EMBEDDED === null;
   useSavedProgress(id, { progress, beat, run });
   useLessonFocus(box, { progress, beat }, isLast);
   useLayoutEffect(() => {
@@ -51,7 +54,7 @@ export function Lesson({
 
   return (
     <section className={beat.isGoal ? 'lesson is-challenge' : 'lesson'} aria-label={GUIDE_TEXT.title} ref={box}>
-      <LessonHead progress={progress} run={run} number={number} share={share} />
+      <LessonHead progress={progress} run={run} id={id} share={share} />
       <div className="lesson-step" aria-live="polite">
         <div className={progress.phase === 'over' && (beat.ask !== null || beat.conclusion !== null) ? 'is-past' : ''}>
           <LessonText key={progress.beat} className="lesson-say" text={beat.say} heading="h1" />
@@ -84,11 +87,9 @@ export function Lesson({
               {progress.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
             </button>
           )}
-        {isAtEnd && onward !== null ? (
-          <OnwardLinks onward={onward} />
-        ) : (
-          <MainButton progress={progress} beat={beat} isLast={isLast} />
-        )}
+        {leadsBack && <OriginLink className="btn big primary" />}
+        {leadsOn && <OnwardLinks onward={onward} />}
+        {!leadsBack && !leadsOn && <MainButton progress={progress} beat={beat} isLast={isLast} />}
       </div>
     </section>
   );
@@ -96,27 +97,28 @@ export function Lesson({
 
 interface HeadProps extends Pick<LessonStepProps, 'progress'> {
   readonly run: RunInfo;
-  readonly number: number;
+  readonly id: string | null;
   readonly share: ReactElement;
 }
 
-function LessonHead({ progress, run, number, share }: HeadProps): ReactElement {
+function LessonHead({ progress, run, id, share }: HeadProps): ReactElement {
   const time = run.beats.slice(0, progress.beat + 1).findLast((each) => each.time !== null)?.time ?? null;
   const [isSharing, setSharing] = useState(false);
   return (
     <>
       <div className="lesson-head">
-        {EMBEDDED === null && (
-          <a className="link muted" href={addressOf('learn')}>
-            {number === 0 ? GUIDE_TEXT.course : GUIDE_TEXT.numbered(number)}
-          </a>
-        )}
-        <b className="gap">{smartQuotes(run.name)}</b>
+        {EMBEDDED === null && (isPitfall(id) ? <OriginLink className="link muted gap" /> : <CourseLink id={id} />)}
+        {!isPitfall(id) && <b className="gap">{smartQuotes(run.name)}</b>}
         {time !== null && <span>{time}</span>}
         <span className="muted">{GUIDE_TEXT.place(progress.beat, run.beats.length)}</span>
         <button type="button" className="link" aria-expanded={isSharing} onClick={() => setSharing(!isSharing)}>
           {GUIDE_TEXT.share}
         </button>
+        {isPitfall(id) && (
+          <p className="pitfall-title">
+            <strong>{GUIDE_TEXT.pitfall}:</strong> <b>{smartQuotes(run.name)}</b>
+          </p>
+        )}
         <ProgressBar filled={run.beats.map((_, i) => i <= progress.beat)} />
       </div>
       {isSharing && (
@@ -125,6 +127,24 @@ function LessonHead({ progress, run, number, share }: HeadProps): ReactElement {
         </div>
       )}
     </>
+  );
+}
+
+function CourseLink({ id }: { readonly id: string | null }): ReactElement {
+  const number = lessonNumber(currentCourse(), id);
+  return (
+    <a className="link muted" href={addressOf('learn')}>
+      {number === 0 ? GUIDE_TEXT.course : GUIDE_TEXT.numbered(number)}
+    </a>
+  );
+}
+
+function OriginLink({ className }: { readonly className: string }): ReactElement {
+  const { address, label } = readPitfallOrigin();
+  return (
+    <a className={className} href={address}>
+      {label}
+    </a>
   );
 }
 
@@ -184,7 +204,7 @@ function useSavedProgress(id: string | null, { progress, beat, run: { beats } }:
   const step = progress.beat + 1;
   const isSolved = beat.isGoal && progress.phase === 'over' && progress.answer === SOLVED_BY_READER;
   useEffect(() => {
-    if (id === null) return;
+    if (id === null || isPitfall(id)) return;
     if (isSolved) saveChallenge(id, step);
     const challenges = beats.flatMap(({ isGoal }, i) => (isGoal ? [i + 1] : []));
     saveStep({ id, step, steps: beats.length }, challenges);

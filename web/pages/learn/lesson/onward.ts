@@ -1,8 +1,8 @@
 /** Where a lesson leads. */
 import { isLesson, tasksFrom, type CourseLab } from '../../../../src/lab/course.ts';
-import { scenarioKind } from '../../../../src/scenario/header.ts';
+import { isPitfall } from '../../../../src/scenario/pitfall.ts';
 import type { RunInfo } from '../../../protocol/protocol.ts';
-import { findScenario } from '../../../run/scenarios.ts';
+import { countsAsLesson, findScenario } from '../../../run/scenarios.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
 import { isLabFinished } from '../../../store/lab-scores.ts';
 import { currentCourse } from '../../../store/site-course.ts';
@@ -14,11 +14,16 @@ export interface Onward {
   readonly labs: readonly CourseLab[];
 }
 
-/** A lesson outside the course leads to its first `next`, if that's a lesson. Otherwise, this returns null. */
+/**
+ * Returns where the lesson leads; null for nowhere. One outside the course leads to its first `next`, if that's a
+ * lesson. A pitfall leads back instead.
+ */
 export function findOnward(id: string | null, { next: [next] }: RunInfo): Onward | null {
+  if (isPitfall(id)) return null;
+
   const [current, ...later] = tasksFrom(currentCourse(), id);
   if (current === undefined) {
-    const isNextLesson = next !== undefined && scenarioKind(findScenario(next)?.text ?? '') === 'lesson';
+    const isNextLesson = next !== undefined && countsAsLesson(findScenario(next));
     return isNextLesson ? { lesson: next, labs: [] } : null;
   }
 
