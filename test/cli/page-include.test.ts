@@ -124,6 +124,11 @@ test("it warns about a lab that comes before its lessons, and about material tha
   expect(labsOf(course!)).toMatchObject([{ number: 1, offeredBy: 'lessons/01-the-machine-in-both-pairs' }]);
 });
 
+test("a pitfall has steps, but isn't one of a course's lessons", async () => {
+  const { course } = await include(directoryWith({ 'course.yaml': courseOf('pitfalls/wiping-a-voter') }));
+  expect(stopsOf(course!)).toMatchObject([{ kind: 'scenario' }]);
+});
+
 test('a course needs no other file, and may be saved on Windows', async () => {
   const directory = directoryWith({});
   writeFileSync(join(directory, 'Course.yml'), `\ufeff${courseOf('zab').replaceAll('\n', '\r\n')}`, 'utf16le');
