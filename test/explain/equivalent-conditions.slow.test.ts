@@ -128,7 +128,7 @@ test.for<[string, RegExp]>([
   ['ann: get -w /w; ann: set /w 1; ann: set /w 2; check: not ann received exactly 1 events', /fires only once/],
   [
     'eve: get -w /w; delay: { type: EVENT, by: 1s }; ann: set /w 1; wait: 100ms; check: not eve received no events',
-    /still on its way/,
+    /had delayed EVENT/,
   ],
   ['kill: bob; check: /w has 1 children', /although bob was down/],
   ['check: /w has 1 children', /^2 children of \/w had been created, and none had been deleted/],

@@ -391,7 +391,7 @@ test.for([
   ['[s1, s2]', 'power-loss: leader', 'until: alice is connecting'],
   ['s1', 'cut: alice <> s1', 'until: alice is connecting'],
   ['[s1, s2]', 'kill: [s1, s2]', 'until: alice is connecting'],
-  ['[s1, s2], timeout: 4s', 'kill: s1', 'wait: 10s'],
+  ['[s1, s2], timeout: 4s', 'kill: s2', 'wait: 10s'],
   ['s1', 'kill: s2', null],
   ['s1', '{ pause: s1, for: 1s }', null],
 ] as const)(

@@ -24,7 +24,9 @@ export interface Deed {
 export type NeededFault = Pick<Suspect, 'isChaos'> & { readonly actions: readonly FaultAction[] };
 
 /** `who` are the machines that a line's actions hit, and `where` are its links. */
-type Wording = (fault: FaultAction & { readonly who: string; readonly where: string }) => string;
+type Wording = (
+  fault: FaultAction & { readonly who: string; readonly where: string; readonly isSeveral: boolean },
+) => string;
 
 const PREDICATES: Partial<Record<FaultAction['verb'], string>> = {
   kill: 'had been killed',
@@ -49,7 +51,8 @@ const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
   break: ({ where }) => `the connections ${where} had broken`,
   link: ({ where, setting }) => `the link ${where} had been degraded${inParentheses(setting)}`,
   network: ({ setting }) => `all links had been degraded${inParentheses(setting)}`,
-  disk: ({ who, setting }) => `${who}'s disk had been degraded${inParentheses(setting)}`,
+  disk: ({ who, setting, isSeveral }) =>
+    `${who}'s ${isSeveral ? 'disks' : 'disk'} had been degraded${inParentheses(setting)}`,
   'tear-tail': ({ who }) => `a file on ${who} had been torn`,
   clock: ({ who, setting }) => `${who}'s clock had been set to ${setting || 'another speed'}`,
   dns: ({ who }) => `${who}'s host name had stopped resolving`,
@@ -77,7 +80,12 @@ export function describeDeed(scene: Scene, { actions, isChaos }: NeededFault): D
   if (predicate !== undefined) return { subjects, text: predicate, ...traits };
 
   const text =
-    WORDINGS[last.verb]?.({ ...last, who: joinFirstFew(subjects), where: nameLinks(scene, told) }) ??
+    WORDINGS[last.verb]?.({
+      ...last,
+      who: joinFirstFew(subjects),
+      where: nameLinks(scene, told),
+      isSeveral: subjects.length > 1,
+    }) ??
     describeCatches(scene, told) ??
     describeReset(scene, told);
   return text === null ? null : { subjects: [], text, ...traits };

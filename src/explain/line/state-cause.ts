@@ -66,7 +66,8 @@ function chooseCause(
 
 /**
  * Returns what the needed faults did, unless the cause says so. One that's over may only have set the stage, for
- * example by changing who leads, so it's told only if the sentence would otherwise name no fault.
+ * example by changing who leads, so it's told only if the sentence would otherwise name no fault, or only a server
+ * that's down.
  */
 function listUnmentionedDeeds(
   { lateUs, deedOf }: LineFindings,
@@ -88,7 +89,8 @@ function listUnmentionedDeeds(
   const deeds = unmentioned.flatMap((fault) => deedOf(fault) ?? []);
 
   const lasting = deeds.filter(({ isLasting }) => isLasting);
-  return lasting.length > 0 || blamed.length > 0 ? lasting : deeds;
+  const hasCulprit = blamed.length > 0 || lasting.some(({ isExit }) => !isExit);
+  return hasCulprit ? lasting : deeds;
 }
 
 function isSymptom(cause: Cause | undefined): boolean {
