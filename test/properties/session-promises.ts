@@ -134,8 +134,8 @@ export const SESSION_PROMISES: readonly SessionPromise[] = [
       'expired-early',
       script('s1', 'pause: alice, kill: s3, wait: 15s'),
       tracker(
-        'ctx.refs.sessions)) addSession(ctx, tracker, session, timeoutMs)',
-        'ctx.refs.sessions)) addSession(ctx, tracker, session, timeoutMs / 2)',
+        'ctx.refs.sessions)) {\n    addSession(ctx, tracker, session, timeoutMs)',
+        'ctx.refs.sessions)) {\n    addSession(ctx, tracker, session, timeoutMs / 2)',
       ),
     ),
   ],
