@@ -67,7 +67,11 @@ export async function leaveLesson(turn: Turn): Promise<void> {
 
 /** Reopens a pitfall whose steps the reader has left, at the same event. They may have begun since this was queued. */
 export async function reopenAsDemonstration(turn: Turn): Promise<void> {
-  if (getState().lessonProgress === null) await reloadShownRun(turn);
+  if (getState().lessonProgress !== null) return;
+
+  await reloadShownRun(turn);
+  // Its own lines tell its violation, and go on to the cure.
+  update((draft) => void (draft.storyDetail = 'steps'));
 }
 
 export async function nextBeat(turn: Turn): Promise<void> {

@@ -173,7 +173,8 @@ async function enterRun(turn: Turn, reply: OpenedReply, options: OpenRunOptions,
 
   // A demonstration, or a library scenario with a guide, starts paused, so that the user reads its introduction first.
   const isToRead = showsDemonstration(reply) || (run.hasGuide && id !== INTRODUCTION && EMBEDDED === null);
-  if (isToRead && !isInMidst(options) && hasStayed(requested)) update(bringOpeningForward);
+  const isAtOpening = isPitfall(id) ? event === null : !isInMidst(options);
+  if (isToRead && isAtOpening && hasStayed(requested)) update(bringOpeningForward);
   if (!hasArrived) return writeAddress();
 
   const plays = options.plays && run.mark === null && !isToRead && !isAtSubject;
