@@ -19,7 +19,7 @@ test.for([
   ['quorum-sync', afterFault({ hold: { type: 'NEWLEADER' } }), /s2 will give up in .* synchronizes with it/],
 ] as const)('the caption counts down to a %s timeout, which comes on time', ([kind, plan, pattern]) => {
   const { captions, outcomes } = examineStall(plan);
-  expect(captions[5 + (kind === 'vote' ? 5 : 0)]).toMatch(pattern);
+  expect(captions[10]).toMatch(pattern);
   expect(outcomes).toContain(`${kind} fired`);
   expect(outcomes.filter((outcome) => outcome.endsWith('wrong'))).toEqual([]);
 });
