@@ -133,7 +133,11 @@ export function isNarrated(note: EventNote, level: NarrationLevel): boolean {
 export function narratedNotes({ world, outside }: Ensemble, level: NarrationLevel): EventNote[] {
   const { record } = world;
   const isNews = ({ type }: EventNote): boolean => type !== 'node-up' || record.node !== outside?.node;
-  const notes = notesOf(record).filter((note) => isNarrated(note, level) && isNews(note));
+
+  // A traced run notes a drop twice, and the views read the note that isn't the catch.
+  const isEcho = (note: EventNote): boolean =>
+    world.traced && note.type === 'packet-caught' && note.action === 'drop' && note.rule !== null;
+  const notes = notesOf(record).filter((note) => isNarrated(note, level) && isNews(note) && !isEcho(note));
 
   const exit = exitNoteOf(record);
   return exit === null || isExitAnnounced(exit.why) ? notes : [...notes, exit];
