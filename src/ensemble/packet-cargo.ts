@@ -9,17 +9,19 @@ import { counterOf, type Zxid } from '../base/zxid.ts';
 import { DiskReader } from '../kernel/disk-reader.ts';
 import { linkOf } from '../kernel/link-index.ts';
 import type { CaughtNote } from '../kernel/network-note.ts';
-import type { ContentPattern, LinkPart } from '../kernel/network-state.ts';
+import type { LinkPart, MessageMatch } from '../kernel/network-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
-import type { World } from '../kernel/world.ts';
+import { lacks, type World } from '../kernel/world.ts';
 import type { ServerRequest } from '../zookeeper/server/processors/request.ts';
 import {
   CLIENT_PORT,
+  isWrite,
   NO_SESSION,
   type ClientPacket,
   type Operation,
   type ServerPacket,
 } from '../zookeeper/server/protocol.ts';
+import { CONFIG_NODE } from '../zookeeper/server/tree/data-tree.ts';
 import { QUORUM_PORT, type QuorumPacket } from '../zookeeper/zab/packet.ts';
 import { isTxn } from '../zookeeper/zab/txn-log.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -50,16 +52,54 @@ const ABOUT_ONE_TXN: readonly string[] = [
   'INFORMANDACTIVATE',
 ];
 
-/** `write` stands for the zxids of the transactions that change that path. The other keys pick a client's request. */
-export function matchesContent(world: World, link: Readonly<LinkPart>, packet: Item, pattern: ContentPattern): boolean {
-  const { write, ...request } = pattern;
+/** Whether the packet has the content that the fault names: a change to the path in `write`, or a client's request. */
+export function matchesContent(world: World, link: Readonly<LinkPart>, packet: Item, match: MessageMatch): boolean {
+  const { write, ...request } = match.content ?? {};
   if (write === undefined) return matchesRequest(world, link, packet, request);
   if (Object.keys(request).length > 0 && !matchesRequest(world, link, packet, request)) return false;
 
-  const txn = findTxn(world, link, packet);
-  return txn !== undefined && listTreeChanges(txn).some(({ path }) => matchesPath(write, path));
+  const paths = lacks(world, 'write-packets')
+    ? pathsChangedBy(findTxn(world, link, packet))
+    : listWrittenPaths(world, link, packet, match.packet !== undefined);
+  return paths.some((path) => matchesPath(write, path));
 }
 
+/**
+ * Returns the paths of the write that the packet is about. A request, or a packet that only reports progress, counts
+ * only if the fault names its type.
+ */
+function listWrittenPaths(world: World, link: Readonly<LinkPart>, item: Item, isTypeNamed: boolean): string[] {
+  const packet = item as QuorumPacket | ClientPacket | ServerPacket;
+  if (packet.type === 'OP' || packet.type === 'REQUEST') {
+    const { operation } = packet.type === 'OP' ? packet : (packet.request as ServerRequest);
+    return isTypeNamed ? pathsRequestedBy(operation) : [];
+  }
+
+  if (packet.type === 'REPLY') {
+    // Any other reply has the zxid of the last write that its server applied.
+    const operation = operationIn(world, link, packet);
+    const txn = operation === undefined || isWrite(operation) ? findTxn(world, link, packet) : undefined;
+    return txn?.cxid === packet.xid ? pathsChangedBy(txn) : [];
+  }
+
+  const isAboutWrite = ABOUT_ONE_TXN.includes(packet.type) || packet.type === 'EVENT';
+  return isAboutWrite || isTypeNamed ? pathsChangedBy(findTxn(world, link, packet)) : [];
+}
+
+function pathsChangedBy(txn: Txn | undefined): string[] {
+  return txn === undefined ? [] : listTreeChanges(txn).map(({ path }) => path);
+}
+
+function pathsRequestedBy(operation: Operation): string[] {
+  if (operation.op === 'multi') return operation.ops.flatMap(pathsRequestedBy);
+  if (operation.op === 'reconfig') return [CONFIG_NODE];
+
+  const isChange = isWrite(operation) && operation.op !== 'check';
+  const path = 'path' in operation ? operation.path : null;
+  return isChange && path !== null ? [path] : [];
+}
+
+/** Returns what the packet carries or stands for, and whose it is. */
 export function findCargo(world: World, link: Readonly<LinkPart>, item: Item): Cargo {
   const packet = item as QuorumPacket | ClientPacket | ServerPacket;
   if (link.port === CLIENT_PORT) {
@@ -101,7 +141,7 @@ export function opensSession(item: Item, { txn, operation }: Cargo): boolean {
     : (txn?.body.type ?? operation?.op) === 'createSession';
 }
 
-/** The kernel passes on what `findCargo` returned, without knowing its type. */
+/** Returns what `findCargo` found for a caught packet. The kernel passes it on without knowing its type. */
 export function cargoOf({ cargo }: CaughtNote): Cargo {
   return cargo as Cargo;
 }
@@ -133,10 +173,14 @@ function findInMemory(world: World, node: number, zxid: Zxid): Txn | undefined {
   return lists.map((list) => list.findLast((txn) => txn.zxid === zxid)).find(Boolean);
 }
 
-/** A COMMIT may wait behind its PROPOSAL, and outlive the leader that sent both. */
+/** Returns the transaction of a PROPOSAL in flight. A COMMIT may wait behind it, and outlive the leader that sent both. */
 function findInFlight({ flows }: Readonly<LinkPart>, zxid: Zxid): Txn | undefined {
-  const packets = flows[1].queue.items.slice(flows[1].queue.head).map(({ packet }) => packet as QuorumPacket);
-  return packets.flatMap((packet) => (packet.type === 'PROPOSAL' && packet.zxid === zxid ? packet.txn : []))[0];
+  const { items, head } = flows[1].queue;
+  for (let i = head; i < items.length; i++) {
+    const packet = items[i]?.packet as QuorumPacket | undefined;
+    if (packet?.type === 'PROPOSAL' && packet.zxid === zxid) return packet.txn;
+  }
+  return undefined;
 }
 
 function findInLog(world: World, node: number, zxid: Zxid): Txn | undefined {
@@ -150,7 +194,7 @@ function findInLog(world: World, node: number, zxid: Zxid): Txn | undefined {
   return undefined;
 }
 
-/** A server knows a new session's connection before the client knows the session. */
+/** Returns the endpoint of a session's client. It asks the servers, because they know a new session before it does. */
 function findClient(world: World, session: string): number | undefined {
   const servers = world.nodes.filter(({ index }) => isSimulatedServer(world, index));
   const connections = servers.flatMap(({ index }) => peek(world.parts, serverRefsAt(world, index).connections).slots);

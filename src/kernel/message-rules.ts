@@ -23,7 +23,7 @@ export function matches(
   if (match.port !== undefined && match.port !== link.port) return false;
   if (match.packet !== undefined && match.packet !== packet.type) return false;
   if (match.zxid !== undefined && match.zxid !== packet.zxid) return false;
-  return match.content === undefined || world.config.hasContent?.(world, link, packet, match.content) === true;
+  return match.content === undefined || world.config.hasContent?.(world, link, packet, match) === true;
 }
 
 /** First rule that applies to this packet, with its counter advanced. */

@@ -120,7 +120,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;
@@ -155,7 +155,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;
@@ -190,7 +190,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;
@@ -225,7 +225,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;
@@ -260,7 +260,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;
@@ -295,7 +295,7 @@ export interface Verbs {
     readonly port?: 'election' | 'quorum' | 'client';
     /** Matches only packets about this transaction. */
     readonly zxid?: string;
-    /** Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters. */
+    /** Matches only packets about a write to this path, including a multi. * stands for any characters. */
     readonly write?: string;
     /** Matches only this client's requests, replies, and watch events, but not its pings. */
     readonly client?: string | ReadonlyArray<string>;

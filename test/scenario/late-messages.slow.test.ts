@@ -57,7 +57,6 @@ test('"write" catches what the zxid of that write would, and the note has its tr
     'type: REPLY',
     'type: PING',
     'to: s2',
-    'times: 9',
   ];
   const cases = fc.sample(fc.tuple(fc.constantFrom(...writes), fc.constantFrom(3, 5), fc.nat(1000)), selectors.length);
 
@@ -90,6 +89,44 @@ test.for([
   ]);
 });
 
+test.for([3, 5])('among %i servers, "write" passes over everything that only carries the zxid', (servers) => {
+  const lines = [
+    ...READY,
+    'bob: create /x 0',
+    'wait: 100ms',
+    'delay: { write: /x, times: 99, by: 1ms }',
+    'bob: get /x',
+    'bob: sync /x',
+    'alice: ls /',
+    'wait: 4s',
+    'restart: s2',
+    'wait: 2s',
+    'bob: set /x 1',
+  ];
+  const head = `ensemble: { servers: ${servers} }`;
+  const typesIn = (text: string) => new Set(play(lines, text, servers).caught.map(({ packet }) => packet));
+
+  const { caught } = play(lines, head, servers);
+  expect(new Set(caught.map(({ packet }) => packet))).toEqual(new Set(['PROPOSAL', 'ACK', 'COMMIT', 'REPLY']));
+  const replies = caught.filter(({ packet }) => packet === 'REPLY');
+  expect(replies.map((note) => cargoOf(note).operation?.op)).toEqual(['setData']);
+  expect([...typesIn(`${head}\ntraceVersion: 0.15.0`)]).toEqual(expect.arrayContaining(['PING', 'NOTIFICATION']));
+});
+
+test.for(['OP', 'REQUEST', 'REPLY'])('"write" picks the %s of a change to its path, and of nothing else', (type) => {
+  const others = ['bob: create /y', 'bob: get /x', 'bob: sync /x', 'bob: "multi { check /x; set /y 1 }"'];
+  const changes = ['bob: set /x 1', 'bob: "multi { set /y 2; delete /x }"'];
+  const fault = `delay: { type: ${type}, write: /x, times: 9, by: 1ms }`;
+  const { caught } = play([...READY, 'bob: create /x', fault, ...others, ...changes]);
+
+  expect(caught.map((note) => cargoOf(note).operation?.op)).toEqual(['setData', 'multi']);
+});
+
+test('a release says so if its packet is no longer held', async () => {
+  const lines = [...READY, 'delay: { type: COMMIT, to: s1, by: 1s }', 'alice: create /x', 'release: { type: COMMIT }'];
+  expect(await told(lines)).toContain("no change: there's nothing to release");
+});
+
 test('"write" still finds a packet in flight when only a log has its transaction', () => {
   const lines = [
     'hold: { type: ACK, from: s1, write: /x }',
@@ -104,7 +141,7 @@ test.for([
   ['type: COMMIT, to: s1, path: /x', 'replace "path" with "write: /x"', 'type: COMMIT, to: s1, write: /x'],
   ['from: s3, to: s1, op: create', 'replace "op" with "write: /x"', 'from: s3, to: s1, write: /x'],
   ['to: s1, path: /x', 'use "write: /x"', 'to: s1, write: /x'],
-  ['type: OP, write: /x', 'Replace "write" with "path: /x"', 'type: OP, path: /x'],
+  ['type: OP, zxid: 1.9', 'Replace "zxid" with "write: /x"', 'type: OP, write: /x'],
   ['type: COMMIT, to: s3', 'Write "to: followers"', 'type: COMMIT, to: followers'],
   ['type: ACK, from: leader', 'Write "from: followers"', 'type: ACK, from: followers'],
   ['type: COMMIT, to: observer', 'Write "type: INFORM"', 'type: INFORM, to: observer'],

@@ -151,6 +151,13 @@ test("a link in which 0.14.0's prompt moved a session with `connect` keeps its r
   expect([code, err]).toEqual([0, '']);
 });
 
+test('`write` still takes the reply to a read in a link from 0.15.0', async () => {
+  const link = (await readFragment(kept('write-takes-a-read-0.15.0.fragment').trim()))!.link;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  expect(play(text).traceHash).toBe(link.hash);
+  expect(play(text.replace('traceVersion: 0.15.0', '')).traceHash).not.toBe(link.hash);
+});
+
 test('the last of a thousand clients registers, except in a run from 0.14.0', () => {
   const text = `clients: [{ name: w, count: 1000, registers: /online/$client, start: none }]
 script: [until: all serving, start: w1, start: w998, start: w1000, wait: 3s, check: /online has 3 children]`;

@@ -72,7 +72,7 @@ const SELECTOR = {
     zxid: optionalField({ is: 'text', names: 'zxid' }, 'Matches only packets about this transaction.'),
     write: optionalField(
       { is: 'text', names: 'path-pattern' },
-      'Like zxid, but for every transaction that changes this path, including a multi. * stands for any characters.',
+      'Matches only packets about a write to this path, including a multi. * stands for any characters.',
     ),
     ...REQUEST_FIELDS,
     ...RESULT_FIELD,

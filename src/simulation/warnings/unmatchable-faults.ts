@@ -100,10 +100,8 @@ function explainContent(
 ): string | null {
   const key = ['path', 'op', 'client', 'result'].find((each) => content[each] !== undefined);
   const { path, write = path ?? '/x' } = content;
-  const zxidKey = zxid === undefined ? content['write'] && 'write' : 'zxid';
-  if (zxidKey !== undefined && (packet === 'OP' || packet === 'REQUEST')) {
-    const instead = packet === 'OP' ? `"path: ${write}"` : '"from" and the client\'s server';
-    return `a request has no zxid until the leader proposes it. Replace "${zxidKey}" with ${instead}`;
+  if (zxid !== undefined && (packet === 'OP' || packet === 'REQUEST')) {
+    return `a request has no zxid until the leader proposes it. Replace "zxid" with "write: ${write}"`;
   }
 
   if (key === undefined) return null;
@@ -128,15 +126,13 @@ function explainContent(
 }
 
 function adviseWithoutKey(key: string, packet: string | undefined, path: string): string {
-  const clientForm = CLIENT_FORMS[packet ?? ''];
-  if (clientForm !== undefined) {
-    return `For the client's own packet, write "${clientForm}". For a server's, pick it with "from" and "to"`;
-  }
+  const isAboutWrite = packet === undefined || /^(REQUEST|PROPOSAL|ACK$|COMMIT|INFORM)/.test(packet);
+  if (isAboutWrite) return `To pick a write between servers, replace "${key}" with "write: ${path}"`;
 
-  const isAboutWrite = packet === undefined || /^(PROPOSAL|ACK$|COMMIT|INFORM)/.test(packet);
-  return isAboutWrite
-    ? `To pick a write between servers, replace "${key}" with "write: ${path}"`
-    : 'Pick it with "from" and "to"';
+  const clientForm = CLIENT_FORMS[packet];
+  return clientForm === undefined
+    ? 'Pick it with "from" and "to"'
+    : `For the client's own packet, write "${clientForm}". For a server's, pick it with "from" and "to"`;
 }
 
 function explainPort(packet: string, port: string | undefined): string | null {

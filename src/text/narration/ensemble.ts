@@ -207,6 +207,9 @@ export function describeActionNote(
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
   }
 
+  const isRelease = (action.type === 'packet' || action.type === 'packets') && action.action === 'release';
+  if (result === 'already' && isRelease) return "no change: there's nothing to release";
+
   if (result === 'already' && action.type !== 'recover') {
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
   }
