@@ -157,6 +157,7 @@ export const FACT_TEXT = {
   noReply: (client: string): RowWords => ['No reply', `${client} is disconnected`],
   expires: (server: string, client: string): RowWords => ['Expiry', `${server} gives up on ${client}`],
   restartsTimeout: (leader: string): RowWords => ['New leader', `${leader} restarts the timeout`],
+  startsTimeout: (leader: string): RowWords => ['New session', `${leader} starts the timeout`],
   lastWord: (request: RowWords, client: string): RowWords => [request.join(' ').trim(), `${client}’s last word`],
   vouches: (server: string, client: string): RowWords => ['PING', `${server} reports ${client}’s last word`],
   deletes: (paths: Names): RowWords => ['COMMIT', `deletes ${truncateText(list(paths, 'znode'), DETAIL_MAX)}`],

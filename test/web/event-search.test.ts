@@ -30,6 +30,13 @@ test("a search within a range finds only that range's events", () => {
   expect(rows.at(-1)!.event).toBe(519);
 });
 
+test("a packet's type finds the events that send it, and no other word does", () => {
+  const sends = (text: string): string[] => textsOf(text).filter((row) => / sends PROPOSAL 1\.2\b/.test(row));
+  expect(sends('PROPOSAL')).toHaveLength(2);
+  expect(sends('proposal 1.2')).toHaveLength(2);
+  expect(sends('1.2')).toEqual([]);
+});
+
 test('every search word must match the start of a word', () => {
   const found = textsOf('S3 trunc');
   expect(found.length).toBeGreaterThan(0);

@@ -16,7 +16,7 @@ interface ExpiryPrelude {
   readonly rows: readonly Row[];
 }
 
-/** Returns null if the exchange isn't an expiry. */
+/** Returns the rows before an expiry's transaction; null if the exchange isn't an expiry. */
 export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPrelude | null {
   const { eventLog, ensemble, names, trace } = source;
   const { event, node } = exchange;
@@ -44,14 +44,10 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
     );
   });
 
-  const term = eventLog.processes.servers.findLast(
-    (each) => each.role === 'leader' && each.node === node && each.event < event,
-  );
-  const isRestarted = term !== undefined && term.event > (heard?.event ?? 0);
-  const since = (isRestarted ? term : heard) ?? exchange;
-  const restart = isRestarted
-    ? [makeRow('fact', term, FACT_TEXT.restartsTimeout(names.node(node)), { nodes: [node] })]
-    : [];
+  // A local session has no transaction, and doesn't outlive its server's role.
+  const start = note.type === 'session-expired' ? findTimeoutStart(source, exchange, note.session) : null;
+  const restart = start !== null && start.event > (heard?.event ?? 0) ? [start] : [];
+  const since = restart[0] ?? heard ?? exchange;
   const silence = waitRow(since.at, exchange, WAIT_TEXT.silence(client), [node]);
   const faults = faultRows(source, (lastWords.at(-1) ?? since).event, event, [
     eventLog.sessionOwners.get(note.session) ?? -1,
@@ -65,7 +61,23 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
   };
 }
 
-/** A learner reports its clients only when it answers the leader's ping. */
+/** Returns the row at which this leader began to track the session: its opening, or a later takeover. */
+function findTimeoutStart({ eventLog, names }: ChartSource, { event, node }: Exchange, session: string): Row | null {
+  const term = eventLog.processes.servers.findLast(
+    (each) => each.role === 'leader' && each.node === node && each.event < event,
+  );
+  const opening = eventLog.commits.proposals.findLast(
+    ({ txn, ...proposal }) => proposal.event < event && txn.session === session && txn.body.type === 'createSession',
+  );
+
+  const leader = names.node(node);
+  if (opening?.node === node && opening.event > (term?.event ?? 0)) {
+    return makeRow('fact', opening, FACT_TEXT.startsTimeout(leader), { nodes: [node] });
+  }
+  return term === undefined ? null : makeRow('fact', term, FACT_TEXT.restartsTimeout(leader), { nodes: [node] });
+}
+
+/** Returns a row for each long wait until a learner reported its client, which it does only at the leader's ping. */
 function relayWaits(lastWords: readonly Row[]): Row[] {
   return lastWords.flatMap((report, i) => {
     const heard = lastWords[i - 1]?.messages[0];
