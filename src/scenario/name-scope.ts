@@ -111,6 +111,13 @@ function failForNoServers(text: string, scope: Scope): never {
     fail(scope, '"for" is a key of its own', { key: verb, value: who, beside: { for: time } });
   }
 
+  const [, client = ''] = /^(?:the )?server of (\S+)$/.exec(text) ?? /^(\S+)['’]s server$/.exec(text) ?? [];
+  if (scope.clients.includes(client)) {
+    const [server] = scope.servers;
+    const advice = `Put "move: { client: ${client}, to: ${server} }" and "until: ${client} is connected to ${server}" first, and name ${server} here`;
+    fail(scope, `a line can't name a client's server. ${advice}`, { skipsDefault: true });
+  }
+
   const count = Number(/^(\d+) followers?$/.exec(text)?.[1]);
   if (count === 1) {
     fail(scope, `a line can't count servers, but "follower" is one of them`, { swap: [text, 'follower'] });

@@ -43,6 +43,11 @@ export function operationError(
   }
 
   if (expected === 'one-server') return refuse(problem, { value: `connect ${found.replace(/[\s,/].*/s, '')}` });
+  if (expected === 'server-name') {
+    // Tutorials give their servers the ports from 2181 up.
+    return refuse(problem, { value: `connect s${/:218([2-9])$/.exec(found)?.[1] ?? 2}` });
+  }
+
   if (/^create(?: -\w+)* (?:-p|--parents)\b/.test(text)) {
     return refuse(`create has no -p. ${describeLevels(/\/\S+/.exec(text)?.[0] ?? '/')}`);
   }
@@ -75,7 +80,7 @@ export function operationError(
 
   const value = pathNames.reduce(
     (sofar, name) => sofar?.replaceAll(placeholderFor(name), () => `$${name}`),
-    guesses.find(isOperation),
+    guesses.find((guess) => isOperation(guess) || /^connect( \w+)?$/.test(guess)),
   );
 
   return refuse(problem, { value });

@@ -79,7 +79,7 @@ function parseText(
     const connectsTo = parseConnect(text);
     if (connectsTo !== null) return { operation: { op: 'closeSession' }, showsStat: false, connectsTo };
 
-    return parseCommand(replacePathNames(text, known, placeholderFor));
+    return parseCommand(replacePathNames(text, known, placeholderFor), ['connect']);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     throw operationError(yaml, path, text, error, known);

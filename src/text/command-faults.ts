@@ -37,6 +37,7 @@ const MESSAGES: Readonly<Record<Expectation, (fault: CommandFault) => string>> =
   'version-option': ({ found }) => `unexpected argument "${found}". Since 3.5, a version goes after -v`,
   'watch-option': ({ found }) =>
     `unexpected argument "${found}". Use -w to set a watch, and put quotes around a path that contains spaces`,
+  'server-name': ({ found }) => `simulated servers have names instead of ports, but got "${found}"`,
   'one-server': ({ found }) => `connect takes one server and no chroot, but got "${found}"`,
   base64: ({ found }) => `with -b, the data must be padded base64, but got "${found}"`,
   end: ({ found }) => `unexpected argument "${found}". Put quotes around data that contains spaces`,

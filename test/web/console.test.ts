@@ -146,6 +146,27 @@ test.for([
   expect(runToEnd(openRun(parseScenario(text, 'run'))).ok).toBe(true);
 });
 
+test.for([
+  ['its server is down', 3, 'kill: s1'],
+  ['its session has expired', 5, 'cut-off: alice, until: session of alice expired, let-back: alice'],
+] as const)("a connect doesn't fail because %s", ([, servers, fault]) => {
+  const head = `ensemble: { servers: ${servers} }\nclients: [{ name: alice, servers: [s1] }]`;
+  for (const line of ['alice: connect s2', '{ alice: connect s2, expect: ok }']) {
+    const text = `${head}\nscript: [until: alice is connected, ${fault}, ${line}, until: alice is connected to s2]`;
+    const { ok, warnings } = runToEnd(openRun(parseScenario(text, 'run')));
+    expect({ ok, warnings }).toEqual({ ok: true, warnings: [] });
+  }
+});
+
+test.for([
+  ['alice: Connect s2', /Did you mean connect\?[^]*alice: connect s2/],
+  ['alice: conect s2', /Did you mean connect\?[^]*alice: connect s2/],
+  ['alice: connect localhost:2183', /names instead of ports[^]*alice: connect s3/],
+  ['kill: server of alice', /Put "move: { client: alice, to: s1 }"/],
+] as const)('"%s" is refused with what to write', ([line, advice]) => {
+  expect(() => openRun(parseScenario(`clients: [alice]\nscript:\n  - ${line}`, 'run'))).toThrow(advice);
+});
+
 test('a connect survives a checkpoint while its session is closing', () => {
   const session = sessionAt('basics/first-steps', 900);
   performClick(session, 'alice: connect s2', session.time);

@@ -15,7 +15,7 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { expectTexts } from '../support/messages.ts';
 import { chartAt, compareCharts, replayRun } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
-import { ALL, sessionAt } from './moment.ts';
+import { ALL, NOTHING, sessionAt } from './moment.ts';
 
 const logOf = (session: Session) => activeBranch(session).eventLog;
 const lastStep = (session: Session, kind: StepFacts['kind']): number =>
@@ -85,6 +85,17 @@ test('each kind of exchange has its rows', async () => {
     'view/sequence-charts.txt',
     Object.fromEntries(Object.entries(charts).map(([name, chart]) => [name, print(chart)])),
   );
+});
+
+test.for([3, 5])('among %i servers, a connect shows no error, and the old session has its own start', (servers) => {
+  const head = `ensemble: { servers: ${servers} }\nclients: [{ name: ann, servers: s1 }]`;
+  const text = `${head}\nscript: [until: ann is connected, kill: s1, ann: connect s2, wait: 20s]`;
+  const session = playTo(openSession({ text, file: 'connect.yaml', event: 0 }), 3);
+  expect(JSON.stringify(frameAt(session, NOTHING))).not.toContain('CONNECTIONLOSS');
+  expect(JSON.stringify(logOf(session).live.steps)).not.toContain('CONNECTIONLOSS');
+
+  const [, first] = print(lastWrite(playTo(session, 16)));
+  expect(first).toMatch(/^New session: s\d starts the timeout/);
 });
 
 test.for([

@@ -23,6 +23,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'acted packets': true,
   'acted sparesLinks': true,
   'client-registration error': true,
+  'client-returned isConnect': true,
   'client-state reply': true,
   'epoch-acked quorum': true,
   'handler-closed limit': true,

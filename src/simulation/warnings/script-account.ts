@@ -17,6 +17,7 @@ import { endingOf } from '../../measurements/requests.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
+import { callerReply } from '../../zookeeper/client/caller-reply.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
 import { scriptStateOf, type ScriptState } from '../driver.ts';
@@ -175,7 +176,8 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     warn(account, releaseDifferenceWarning(ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
-      if (index !== undefined) onReply(account, ensemble, scenario, scenario.lines[index], note, blocker);
+      const reply = note.type === 'client-returned' ? callerReply(note) : note;
+      if (index !== undefined) onReply(account, ensemble, scenario, scenario.lines[index], reply, blocker);
       else if (account.workloads.length > 0) onBackgroundReply(account, world, scenario, note);
     } else if (note.type === 'client-session') onSession(account, scenario, ensemble, note.timeoutMs);
     else if (note.type === 'acted' && record.actor === 'input') armRule(account, world, note.action, null);

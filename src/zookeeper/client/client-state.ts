@@ -19,6 +19,8 @@ export interface CallPacket {
   readonly call: number;
   readonly xid: number;
   readonly operation: Operation;
+  /** Set on the close with which zkCli's `connect` begins. */
+  readonly isConnect?: true;
 }
 
 /** Call number of the library's internal requests and of auth packets. No caller waits for their answers. */

@@ -24,6 +24,7 @@ export type Expectation =
   | 'version-option' // -v, in place of 3.4's last argument
   | 'watch-option'
   | 'one-server'
+  | 'server-name'
   | 'base64'
   | 'end'
   | 'closing-quote'

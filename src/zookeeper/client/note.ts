@@ -121,6 +121,8 @@ export type ClientFact =
       readonly zxid: Zxid;
       readonly session: string;
       readonly server: number | null;
+      /** Set on the close with which zkCli's `connect` begins. See `callerReply`. */
+      readonly isConnect?: true;
     }
   /**
    * Watch event. `consumed` lists the tables whose watch on the path was used up. It is empty if the client knew of no

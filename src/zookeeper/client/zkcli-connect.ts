@@ -18,5 +18,9 @@ export function parseConnect(text: string): string | null {
     throw faultAt({ ...address, text: text.slice(address.column - 1) }, 'one-server');
   }
 
-  return /^(?:localhost|127\.0\.0\.1)(?::2181)?$/.test(address.text) ? '' : address.text.replace(/:\d+$/, '');
+  const host = address.text.replace(/:\d+$/, '');
+  if (host !== 'localhost' && host !== '127.0.0.1') return host;
+  if (address.text === host || address.text.endsWith(':2181')) return '';
+
+  throw faultAt(address, 'server-name');
 }

@@ -59,8 +59,8 @@ const ALIASES: Readonly<Record<string, string>> = {
   unwatch: 'removewatches',
 };
 
-/** Parses a single command. Throws CommandError if it is invalid. */
-export function parseCommand(text: string): Command {
+/** Parses a single command. Throws CommandError if it is invalid. `otherNames` are commands that the caller parses. */
+export function parseCommand(text: string, otherNames: readonly string[] = []): Command {
   const scanner = makeScanner(text);
   const name = takeWord(scanner);
   if (name === null) {
@@ -69,7 +69,7 @@ export function parseCommand(text: string): Command {
 
   const braced = BRACED.find((each) => each === name.text);
   if (braced !== undefined) return { operation: parseBraced(scanner, braced), showsStat: false };
-  if (!isName(name.text)) throw unknownCommand(name, 'command', COMMAND_NAMES);
+  if (!isName(name.text)) throw unknownCommand(name, 'command', [...COMMAND_NAMES, ...otherNames]);
   return parseSimple(name.text, takeWords(scanner, false), scanner);
 }
 
