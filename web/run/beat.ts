@@ -1,7 +1,8 @@
 /** Plays the current beat of a lesson. */
+import { isPitfall } from '../../src/scenario/pitfall.ts';
 import type { BeatDestination } from '../protocol/protocol.ts';
 import { currentStep, isChallengeLost } from '../store/current-step.ts';
-import { PAUSED } from '../store/playback.ts';
+import { isRunPlaying, PAUSED } from '../store/playback.ts';
 import type { LessonProgress } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { writeAddress } from './address-bar.ts';
@@ -10,11 +11,14 @@ import { ask } from './connection.ts';
 import { send, setPlayback } from './controller.ts';
 import { beatDestination, beatStart, isAutomaticBeat } from './first-beat.ts';
 import { resume } from './play.ts';
-import type { Turn } from './queue.ts';
+import { enqueue, type Turn } from './queue.ts';
 import { endReplay, scheduleStill } from './replay.ts';
 
 /** The `answer` of a challenge that the reader is solving. It's -1 while the lesson shows its own solution. */
 export const SOLVED_BY_READER = 0;
+
+/** A pitfall's script isn't paced for a reader. It may wait for a minute, or go through dozens of elections. */
+const PITFALL_STEP_MAX_MS = 8000;
 
 export function changeProgress(by: Partial<LessonProgress>): void {
   update((draft) => {
@@ -79,8 +83,20 @@ export async function playBeat(turn: Turn): Promise<void> {
   const progress = runningBeat();
   if (progress === null || progress.isHeld || progress.isSkipping === true) return;
 
+  if (isPitfall(getState().scenario.id)) {
+    window.setTimeout(() => void enqueue((later) => cutShort(later, progress)), PITFALL_STEP_MAX_MS);
+  }
+
   if (!prefersReducedMotion()) resume(turn);
   else if (await runInBeat(turn, { isStepwise: true })) scheduleStill(playBeat);
+}
+
+/** Skips to the end of a beat that's still playing, unless the reader has chosen a speed. */
+async function cutShort(turn: Turn, { begun }: LessonProgress): Promise<void> {
+  const state = getState();
+  const isSameBeat = runningBeat()?.begun === begun;
+  const isPlaying = isRunPlaying(state) || prefersReducedMotion();
+  if (isSameBeat && isPlaying && state.speed === null) await endBeat(turn);
 }
 
 /** Runs to the end of the beat without animation. One request runs a limited number of events, so this may take several. */
