@@ -6,6 +6,7 @@ import { zxidText } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesPath } from '../ensemble/request-pattern.ts';
 import { findServer } from '../ensemble/views.ts';
+import { makesLate } from '../kernel/network-note.ts';
 import type { Expectation, NoteMatch } from '../scenario/document.ts';
 
 /** Names of operands that hold server ids. `NODE_OPERANDS` lists those that hold node indexes. */
@@ -18,6 +19,10 @@ const NODE_OPERANDS = ['server', 'node', 'sender', 'receiver', 'other'];
  */
 export function matchesNote(wanted: NoteMatch, note: EventNote, ensemble: Ensemble, bindings: NameBindings): boolean {
   if (wanted['note'] !== note.type) return false;
+
+  // Released scripts mean a hold or a delay by this note, so a drop or a duplicate has to be asked for.
+  if (note.type === 'packet-caught' && !makesLate(note) && wanted['action'] === undefined) return false;
+
   for (const [key, value] of Object.entries(wanted)) {
     if (key === 'note') continue;
     const ok =

@@ -122,6 +122,13 @@ test.for(['OP', 'REQUEST', 'REPLY'])('"write" picks the %s of a change to its pa
   expect(caught.map((note) => cargoOf(note).operation?.op)).toEqual(['setData', 'multi']);
 });
 
+test('a script that expects `packet-caught` means a hold or a delay, unless it names the action', () => {
+  const isNoted = (operands: string): boolean =>
+    play([...READY, 'drop: { type: PING, to: s1 }', 'wait: 2s'], `expect: [trace: { note: packet-caught${operands} }]`)
+      .ok;
+  expect([isNoted(''), isNoted(', action: drop')]).toEqual([false, true]);
+});
+
 test('a release says so if its packet is no longer held', async () => {
   const lines = [...READY, 'delay: { type: COMMIT, to: s1, by: 1s }', 'alice: create /x', 'release: { type: COMMIT }'];
   expect(await told(lines)).toContain("no change: there's nothing to release");
