@@ -62,6 +62,16 @@ test('a demonstration that expects a violation is told by its own lines, which e
   expect(toldViolation(page.getState())).toBeNull();
 });
 
+test("a pitfall's step that waits for a minute skips to its end after a few seconds", async () => {
+  const page = await openPage('#s=pitfalls/counting-on-a-majority&lesson=2');
+  page.chooseAnswer(0);
+
+  await page.pass(7000);
+  expect(page.getState().lessonProgress!.phase).not.toBe('over');
+  await page.pass(2000);
+  expect(page.getState().lessonProgress!.phase).toBe('over');
+});
+
 test("a pitfall opens in its steps, and is a demonstration in the workbench or at a link's moment", async () => {
   const formOf = ({ getState }: VirtualPage) => {
     const { lessonProgress, run, cursor } = getState();
