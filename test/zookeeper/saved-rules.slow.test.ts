@@ -165,3 +165,47 @@ script: [until: all serving, start: w1, start: w998, start: w1000, wait: 3s, che
   expect([passes(text), passes(`${text}\ntraceVersion: 0.14.0`)]).toEqual([true, false]);
   expect(mayHaveRunDifferently('0.14.0', text)).toBe(true);
 });
+
+test("a joiner's list violates I-CFG only in a link from 0.15.0", async () => {
+  const { link } = (await readFragment(kept('joiner-list-0.15.0.fragment').trim()))!;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  expect(play(text)).toEqual({ traceHash: link.hash, violated: 'I-CFG' });
+  expect(play(text.replace('traceVersion: 0.15.0', '')).violated).toBeNull();
+});
+
+/** The lists of "Adding servers" in ZooKeeper's guide. */
+const JOINER_LISTS = ['voters: all, observer: true', 'voters: all', 'voters: "leader, s9"'];
+
+/** Returns the invariants that a run violates in which s9 starts with that list, and then the lines follow. */
+function violatedAfterJoining(head: string, list: string, lines: string): string[] {
+  const text = `${head}
+clients: [{ name: ann, servers: s2, timeout: 30s }]
+script: [until: all serving, until: ann is connected, add: { server: s9, ${list} }, ${lines}]`;
+  const { properties } = runToEnd(openRun(parseScenario(text, 'run')));
+  return properties.filter(({ status }) => status === 'violated').map(({ id }) => id);
+}
+
+const ensembleOf = (servers: number): string =>
+  `ensemble: { servers: ${servers}, reconfigEnabled: true, skipACL: true }`;
+const ADD_JOINER = 'ann: reconfig -add server.9=s9:2888:3888:participant;2181';
+
+test.for([
+  ['after it has met the leader', `until: s9 serving, stop: s1, ${ADD_JOINER} -remove 1`],
+  ['before it meets the leader', `isolate: s9, stop: s1, ann: reconfig -remove 1, heal: all, wait: 3s, ${ADD_JOINER}`],
+  ["beside a voter's list", 'restart: { server: s1, voters: "s1, s9" }, kill: s1, ann: reconfig -remove 1'],
+] as const)("a joiner's list raises no alarm %s", ([, lines]) => {
+  const heads = [3, 5].flatMap((servers) => [1, 2, 3].map((seed) => `seed: ${seed}\n${ensembleOf(servers)}`));
+  const violated = heads.flatMap((head) => JOINER_LISTS.flatMap((list) => violatedAfterJoining(head, list, lines)));
+  expect(violated).toEqual([]);
+});
+
+test("lists that a quorum has dropped aren't the old voters", () => {
+  const lines = `until: s9 serving, restart: { server: "s1, s2", voters: all }, until: all serving, until: ann is connected,
+  stop: s9, stop: s1, ann: reconfig -remove 1`;
+  expect(violatedAfterJoining(ensembleOf(3), 'voters: all', lines)).toEqual([]);
+});
+
+test.for(JOINER_LISTS)("a commit without the new voters' quorum is still reported beside a joiner with %s", (list) => {
+  const lines = `until: s9 serving, stop: s1, pause: s9, ${ADD_JOINER}`;
+  expect(violatedAfterJoining(`mutations: old-quorum-only\n${ensembleOf(3)}`, list, lines)).toContain('I-CFG');
+});
