@@ -50,6 +50,15 @@ test.for([
   expect(tell(scenarioText(`bugs/${bug}`))).toMatch(event);
 });
 
+test("the bug's step shows the server that violates the rule, although another is in the same plan", () => {
+  const text = `seed: 6
+preset: 3.9.5
+ensemble: { servers: 2, observers: 1, tickTime: 4s }
+clients: [{ name: ann, servers: s3, timeout: 30s }]
+script: [until: all serving, ann: create /o one, ann: get /o, ann: sync /, ann: set /o two, stop: s2, wait: 1s]`;
+  expect(tell(text)).toMatch(/^s1 replays its log while[^]*^s1 applied 1\.3 twice/m);
+});
+
 test("a write that was never committed isn't said to take effect, and the bug's title claims no restart", () => {
   const text = scenarioText('bugs/zookeeper-2845');
   expect(tell(text)).not.toContain('takes effect');

@@ -9,7 +9,6 @@
 
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { DecisionTable } from '../../mutations/mutation.ts';
 import {
   decisionDifferences,
   switchDecisionsAtEvent,
@@ -27,7 +26,7 @@ import { violationToExplain, runToCompletion, replayToEvent, runInSlices } from 
 import { compareRuns, type FirstDifference } from './first-difference.ts';
 import { findCauses, fixBugs, type Fix } from './fix.ts';
 
-/** Compares the buggy and fixed runs at the event whose decision causes the violation. Null if there's no such event. */
+/** Returns how the buggy and fixed runs differ at the event whose decision causes the violation, or null. */
 export function differenceAtDecisiveEvent(
   scenario: Scenario,
   options: RunOptions = {},
@@ -61,29 +60,68 @@ function findDecision(
   if (violation === null || violation.property === 'I-LIVE') return null;
 
   const fix = known ?? fixBugs(scenario, options, runToCompletion(findCauses(scenario, options, violation)).flat());
-  const event = runToCompletion(searchDecisiveEvent(scenario, options, violation, fix));
+  const { switchable } = runToCompletion(listDifferingDecisions(scenario, options, fix, violation));
+  const event = runToCompletion(searchDecisiveEvent(scenario, options, violation, fix, switchable));
   return event === null ? null : { event, fix };
 }
 
 /**
- * Finds the last decision at which the fix still prevents the violation. Each attempt forks the run at its decision, so
- * the search costs a few runs if the cause is close to the violation.
+ * Returns the event whose decision an explanation shows. That's the decisive one, unless the violating server decided
+ * while another was partway through the decisive plan, and fixing that server alone prevents its violation.
  */
-export function* searchDecisiveEvent(
+export function* searchBlamedEvent(
   scenario: Scenario,
   options: RunOptions,
   violation: Violation,
   fix: Fix,
 ): Generator<void, number | null> {
-  if (fix.bugs.length === 0) return null;
-  const right = fix.decisions;
-  const requested = yield* differingDecisionEvents(scenario, options, right, violation);
+  const { switchable, overlapping, violator } = yield* listDifferingDecisions(scenario, options, fix, violation);
+  const decisive = yield* searchDecisiveEvent(scenario, options, violation, fix, switchable);
+  if (decisive === null) return null;
 
-  // Switches the running fork from the buggy rules to the fixed ones. All forks share one table of rules.
-  let isFixed = false;
+  const tooLate = switchable.find((event) => event > decisive) ?? Infinity;
+  const own = overlapping.findLast(({ event, node }) => node === violator && event > decisive && event < tooLate);
+  if (own === undefined) return decisive;
+
+  let isFixed = (): boolean => false;
+  const simulation = openSwitchableRun(scenario, options, fix, () => isFixed());
+  yield* replayToEvent(simulation, own.event - 1);
+  isFixed = () => simulation.ensemble.world.record.node === violator;
+  if (yield* avoidsViolation(simulation, violation, fix)) return own.event;
+
+  // A server that still has the bug may violate the invariant instead.
+  const { id, node } = simulation.ensemble.world.record;
+  const isAnothers = node !== violator && simulation.monitor.checker.violations.some(({ event }) => event === id);
+  return isAnothers ? own.event : decisive;
+}
+
+/** Returns a run that has the fix whenever `isFixed` says so. All its forks share one table of rules. */
+function openSwitchableRun(
+  scenario: Scenario,
+  options: RunOptions,
+  fix: Fix,
+  isFixed: () => boolean,
+): ScenarioSimulation {
   const wrapDecisions: DecisionTableWrapper = (table) =>
-    switchDecisionsAtEvent(1, right)(table, () => (isFixed ? 1 : 0));
-  let base = openSimulation(openRun(scenario, { ...options, wrapDecisions }));
+    switchDecisionsAtEvent(1, fix.decisions)(table, () => (isFixed() ? 1 : 0));
+  return openSimulation(openRun(scenario, { ...options, wrapDecisions }));
+}
+
+/**
+ * Returns the last of the `requested` events at which the fix still prevents the violation. Each attempt forks the run
+ * at its decision, so the search costs a few runs if the cause is close to the violation.
+ */
+function* searchDecisiveEvent(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+  fix: Fix,
+  requested: readonly number[],
+): Generator<void, number | null> {
+  if (requested.length === 0) return null;
+
+  let isFixed = false;
+  let base = openSwitchableRun(scenario, options, fix, () => isFixed);
 
   // Binary search invariant: applying the fix at `requested[inTime]` prevents the violation, and applying it at
   // `requested[late]` doesn't.
@@ -125,44 +163,61 @@ function* avoidsViolation(
   );
 }
 
-/**
- * Returns the numbers of the events, up to the violation, that evaluated a rule that differs from the correct table
- * (`right`).
- */
-function* differingDecisionEvents(
+/** The events, up to a violation, that evaluated a rule that the fix changes. */
+interface DifferingDecisions {
+  /** Those at which every server can switch to the fix. */
+  readonly switchable: readonly number[];
+  /** Those at which the deciding server can, while another is partway through a plan. */
+  readonly overlapping: readonly { readonly event: number; readonly node: number }[];
+  /** The node whose event violates the invariant. */
+  readonly violator: number;
+}
+
+function* listDifferingDecisions(
   scenario: Scenario,
   options: RunOptions,
-  right: DecisionTable,
+  fix: Fix,
   violation: Violation,
-): Generator<void, number[]> {
-  const requested: number[] = [];
+): Generator<void, DifferingDecisions> {
+  const none = { switchable: [], overlapping: [], violator: -1 };
+  if (fix.bugs.length === 0) return none;
+
+  const switchable: number[] = [];
+  const overlapping: { event: number; node: number }[] = [];
   const differing = new Set<string>();
-  let isInPlan = false;
+  let nodesInPlan: readonly number[] = [];
+  let lastDecision = 0;
   const wrapDecisions: DecisionTableWrapper = (table, eventNow) => {
-    for (const { layer, name } of decisionDifferences(table, right)) differing.add(`${layer}.${name}`);
+    for (const { layer, name } of decisionDifferences(table, fix.decisions)) differing.add(`${layer}.${name}`);
     return observeDecisionReads(table, ({ layer, name }) => {
-      if (!isInPlan && differing.has(`${layer}.${name}`) && requested.at(-1) !== eventNow()) requested.push(eventNow());
+      if (!differing.has(`${layer}.${name}`)) return;
+
+      lastDecision = eventNow();
+      if (nodesInPlan.length === 0 && switchable.at(-1) !== lastDecision) switchable.push(lastDecision);
     });
   };
 
   const run = openRun(scenario, { ...options, wrapDecisions });
-  if (differing.size === 0) return [];
+  if (differing.size === 0) return none;
 
-  yield* replayToEvent(
-    openSimulation(run, (ensemble) => void (isInPlan = isExecutingDifferingPlan(ensemble, differing))),
-    violation.event,
-  );
+  const simulation = openSimulation(run, (ensemble) => {
+    const { id, node } = ensemble.world.record;
+    const isOtherInPlan = nodesInPlan.length > 0 && !nodesInPlan.includes(node);
+    if (lastDecision === id && isOtherInPlan) overlapping.push({ event: id, node });
+    nodesInPlan = listNodesInDifferingPlan(ensemble, differing);
+  });
+  yield* replayToEvent(simulation, violation.event);
 
-  return requested.filter((event) => event > 0);
+  return { switchable: switchable.filter((event) => event > 0), overlapping, violator: run.ensemble.world.record.node };
 }
 
 /**
- * Whether a thread is partway through a plan (a list of steps) that the fix changes. Applying the fix then would skip
- * some steps and repeat others.
+ * Returns the servers that are partway through a plan (a list of steps) that the fix changes. Applying the fix there
+ * would skip some steps and repeat others.
  */
-function isExecutingDifferingPlan({ world, servers }: Ensemble, differing: ReadonlySet<string>): boolean {
-  return servers.some(({ refs }) => {
+function listNodesInDifferingPlan({ world, servers }: Ensemble, differing: ReadonlySet<string>): number[] {
+  return servers.flatMap(({ node, refs }) => {
     const { plan } = peek(world.parts, refs.peer);
-    return plan !== null && differing.has(`zab.${plan.name}`);
+    return plan !== null && differing.has(`zab.${plan.name}`) ? node : [];
   });
 }
