@@ -71,6 +71,7 @@ export function operationError(
       ? [`${before}${pathNames.includes(found) ? placeholderFor(found) : `/${found}`}${after.slice(found.length)}`]
       : []),
     parsed.replace(/\/+(?=\/|\s|$)/g, ''),
+    ...(expected === 'option' ? [parsed.replace(/^((?:create2?|set) .*?)(\/\S* -\S+)$/, '$1-- $2')] : []),
     // Only data with spaces is quoted, and not an ACL or what was meant as an option.
     parsed.replace(
       /^((?:create|set) (?:-\w )*\/\S* )(?!.*(?:\w:| -\w| (?:as|for|size|version|ephemeral|sequential)\b))([^"']+)$/,

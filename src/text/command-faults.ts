@@ -33,7 +33,7 @@ const MESSAGES: Readonly<Record<Expectation, (fault: CommandFault) => string>> =
   servers: () => 'the servers are missing. List them after -add, -remove, or -members, separated by commas',
   alone: ({ found, choices }) => `${found} can't be combined with ${choices.join(' or ')}`,
   option: ({ found, choices }) =>
-    `unknown option "${found}". ${choices.length === 0 ? 'This command has no options' : `This command takes ${choices.join(', ')}`}. Put quotes around data that starts with a dash`,
+    `unknown option "${found}". ${choices.length === 0 ? 'This command has no options' : `This command takes ${choices.join(', ')}`}. If data starts with a dash, put -- before the path`,
   'version-option': ({ found }) => `unexpected argument "${found}". Since 3.5, a version goes after -v`,
   'watch-option': ({ found }) =>
     `unexpected argument "${found}". Use -w to set a watch, and put quotes around a path that contains spaces`,

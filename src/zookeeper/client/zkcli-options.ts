@@ -94,6 +94,7 @@ export function parseArguments(name: CommandName, words: readonly Word[], scanne
   const flags = new Map<string, Word>();
   const values = new Map<string, Word>();
   const rest: Word[] = [];
+  let hasOptionsEnded = false;
   for (let i = 0; i < words.length; i++) {
     const word = words[i];
     if (word === undefined) continue;
@@ -102,11 +103,12 @@ export function parseArguments(name: CommandName, words: readonly Word[], scanne
       rest.length === ARGUMENTS_BEFORE_VERSION[name] && i === words.length - 1 && !flags.has('v');
     if (isInPlaceOfVersion && /^-?\d+$/.test(word.text)) throw faultAt(word, 'version-option');
 
-    const kind = word.isQuoted
-      ? undefined
-      : options.find((option) => option.startsWith(`${word.text}:`))?.slice(word.text.length + 1);
-    if (word.isQuoted || !word.text.startsWith('-') || word.text === '-') {
+    const kind = options.find((option) => option.startsWith(`${word.text}:`))?.slice(word.text.length + 1);
+    const isArgument = hasOptionsEnded || word.isQuoted || !word.text.startsWith('-') || word.text === '-';
+    if (isArgument) {
       rest.push(word);
+    } else if (word.text === '--') {
+      hasOptionsEnded = true;
     } else if (kind !== undefined) {
       const value = words[++i];
       if (value === undefined) throw tooEarly(scanner, EXPECTATIONS[kind] ?? 'data');

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOfArray, bytesOfUtf8, type Bytes } from '../../../src/base/bytes.ts';
 import { REQUESTS } from '../../../src/library/client/requests.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { CommandError } from '../../../src/zookeeper/client/command-error.ts';
 import type { ClientOperation, SequenceOperation, Submission } from '../../../src/zookeeper/client/items.ts';
 import { EXAMPLE_COMMANDS } from '../../../src/zookeeper/client/zkcli-examples.ts';
@@ -33,6 +34,11 @@ test.for<[string, ClientOperation]>([
   ['create -s -e /a 1', create('/a', '1', 'EPHEMERAL_SEQUENTIAL')],
   ['create -es /a 1', create('/a', '1', 'EPHEMERAL_SEQUENTIAL')],
   ['create /a 1 -e', create('/a', '1', 'EPHEMERAL')],
+  ['create -- /a -1', create('/a', '-1')],
+  ['create -e /a -- -s', create('/a', '-s', 'EPHEMERAL')],
+  ['create -- /a --', create('/a', '--')],
+  ['create /a "--"', create('/a', '--')],
+  ['set -v 2 -- /a -v', { op: 'setData', path: '/a', data: text('-v'), version: 2 }],
   ['create -s /q/', create('/q/', null, 'PERSISTENT_SEQUENTIAL')],
   ['create -s /', create('/', null, 'PERSISTENT_SEQUENTIAL')],
   [
@@ -455,4 +461,9 @@ test('every command has an example that parses', () => {
   const names = new Set(EXAMPLE_COMMANDS.map((command) => command.split(' ', 1)[0]));
   expect(names).toEqual(new Set(COMMAND_NAMES));
   for (const command of EXAMPLE_COMMANDS) expect(() => parseCommand(command)).not.toThrow();
+});
+
+test('data that starts with a dash gets advice that zkCli accepts too', () => {
+  const script = 'clients: [ann]\nscript: [ann: set -v 2 /n -1]';
+  expect(() => parseScenario(script, 'a.yaml')).toThrow(/For example: .*set -v 2 -- \/n -1/);
 });
