@@ -214,6 +214,7 @@ test("a server's own exit is a warning in every form of a run", async () => {
   ]);
 
   expect(readFileSync(junit, 'utf8')).toMatch(/<system-out>.*exit.yaml: Warning: s1 is still down/);
+  expect(readFileSync(junit, 'utf8')).toMatch(/<testcase .*exit.yaml.*>\n +<system-out>.*s1 is still down/);
 });
 
 test("the faults of chaos aren't the script's", () => {

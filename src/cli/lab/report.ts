@@ -169,14 +169,15 @@ export function formatGradesJunit(report: GradingReportJson, guessed: GradingRep
   );
   const cases = [
     ...absent,
-    ...submissions.flatMap(({ student, lab, marks }) =>
-      marks.map(({ title, points, of, why, scenario, link, ms = 0 }) => ({
+    ...submissions.flatMap((grade) =>
+      grade.marks.map(({ title, points, of, why, scenario, link, ms = 0 }) => ({
         name: title,
-        property: `${lab}.${student}`,
+        property: `${grade.lab}.${grade.student}`,
         message: points === of ? null : `${points} of ${of} points: ${why.join('; ')}`,
         seconds: ms / 1000,
         // The link is a YAML comment, so that the text remains a valid scenario.
         repro: scenario === null ? '' : `# ${link}\n${scenario}`,
+        warnings: describePartial(grade),
       })),
     ),
   ];

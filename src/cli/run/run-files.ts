@@ -223,5 +223,6 @@ function toJunitResult({ file, json, failure }: FileResult): JUnitTestCase {
     message: failure && [...(failure.counts ?? []), failure.summaries.join('; ')].join(' '),
     seconds: (json?.wallMs ?? 0) / 1000,
     repro: failure === null ? '' : stripVTControlCharacters(formatFailure(failure, Infinity)),
+    warnings: formatWarnings(file, json),
   };
 }

@@ -12,6 +12,8 @@ export interface JUnitTestCase {
   readonly seconds: number;
   /** The failure's text, such as a counterexample. Empty if there is none. */
   readonly repro: string;
+  /** Its own warnings. Several CI servers don't read the suite's. */
+  readonly warnings?: readonly string[];
 }
 
 export function interruptedTestCase(name: string, property: string): JUnitTestCase {
@@ -35,13 +37,14 @@ export function formatJUnitXml(results: readonly JUnitTestCase[], warnings: read
   const failures = results.filter(({ message }) => message !== null).length;
   const skipped = results.filter((each) => each.skipped !== undefined).length;
   const seconds = results.reduce((sum, each) => sum + each.seconds, 0);
+  const output = warnings.map(({ subject, text }) => `${subject}: ${text}`);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="zablab" tests="${results.length}" failures="${failures}" time="${seconds.toFixed(3)}">`,
     `  <testsuite name="zablab" tests="${results.length}" failures="${failures}" errors="0" skipped="${skipped}" time="${seconds.toFixed(3)}">`,
     ...propertyLines(warnings),
     ...results.flatMap(caseLines),
-    ...outputLines(warnings),
+    ...outputLines(output, '    '),
     '  </testsuite>',
     '</testsuites>',
     '',
@@ -55,18 +58,22 @@ function propertyLines(warnings: readonly JUnitWarning[]): string[] {
   return warnings.length === 0 ? [] : ['    <properties>', ...properties, '    </properties>'];
 }
 
-function outputLines(warnings: readonly JUnitWarning[]): string[] {
-  const output = warnings.map(({ subject, text }) => escapeXml(`${subject}: ${text}`));
-  return warnings.length === 0 ? [] : [`    <system-out>${output.join('\n')}</system-out>`];
+function outputLines(output: readonly string[], indent: string): string[] {
+  const text = output.map((line) => escapeXml(line)).join('\n');
+  return output.length === 0 ? [] : [`${indent}<system-out>${text}</system-out>`];
 }
 
-function caseLines({ name, property, message, skipped, seconds, repro }: JUnitTestCase): string[] {
+function caseLines(testCase: JUnitTestCase): string[] {
+  const { name, property, seconds, warnings = [] } = testCase;
   const head = `    <testcase classname="${escapeXml(property)}" name="${escapeXml(name)}" time="${seconds.toFixed(3)}"`;
-  if (skipped !== undefined) return [`${head}>`, `      <skipped message="${escapeXml(skipped)}"/>`, '    </testcase>'];
-  if (message === null) return [`${head}/>`];
+  const body = [...outcomeLines(testCase), ...outputLines(warnings, '      ')];
+  return body.length === 0 ? [`${head}/>`] : [`${head}>`, ...body, '    </testcase>'];
+}
+
+function outcomeLines({ property, message, skipped, repro }: JUnitTestCase): string[] {
+  if (skipped !== undefined) return [`      <skipped message="${escapeXml(skipped)}"/>`];
+  if (message === null) return [];
   return [
-    `${head}>`,
     `      <failure type="${escapeXml(property)}" message="${escapeXml(message)}">${escapeXml(repro, '\n\t')}</failure>`,
-    '    </testcase>',
   ];
 }
