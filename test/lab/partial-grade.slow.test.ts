@@ -1,12 +1,12 @@
-// A grade with too few runs says so wherever its score appears.
+// A grade with too few runs says so wherever its score appears, and an interrupted one never passes for a whole one.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { studentPackageJson } from '../../src/cli/lab/package.ts';
 import { findPartialGrade } from '../../src/lab/partial-grade.ts';
-import { zablab } from '../support/command-line.ts';
+import { memoryTerminal, runInTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { solutionOf } from './solutions.ts';
 
@@ -35,6 +35,7 @@ test('the terminal and every export say so, also for a saved grade, and the poin
   expect(readFileSync(join(out, 'csv'), 'utf8')).toContain(`,vote,100,100,${WARNING},\r\n`);
   const junit = readFileSync(join(out, 'junit'), 'utf8');
   expect(junit).toMatch(/<property name="vote\.[^"]*" value="partial grade.*<system-out>vote\..*: partial grade/s);
+  expect(junit).toMatch(/<testcase .*>\n +<system-out>partial grade.*<\/system-out>\n +<\/testcase>/);
   expect(junit).not.toMatch(/<testcase .*partial grade/);
 
   expect((await grade('--quiet')).out).toBe(`vote: 100 of 100 (${WARNING})\n`);
@@ -75,3 +76,27 @@ test.for(['docs/labs.md', 'docs/grading.md'])(
     expect(findPartialGrade(requireLab('vote', 'test'), 1, { hidden: null })?.runsNeeded).toBe(Number(runs));
   },
 );
+
+test('an interrupted grading leaves every export alone, and says so', async () => {
+  const [folder, out] = [newFolder(), newFolder()];
+  for (const student of ['ann', 'bob']) {
+    mkdirSync(join(folder, student));
+    writeFileSync(join(folder, student, 'vote.ts'), solutionOf('vote'));
+  }
+
+  const formats = ['csv', 'junit', 'moodle', 'words'];
+  for (const format of formats) writeFileSync(join(out, format), 'earlier');
+  const flags = formats.flatMap((format) => [`--${format}`, join(out, format)]);
+  const ran = await zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', ...flags], { interruptAfter: 0 });
+
+  expect(ran).toMatchObject({ code: 130, err: expect.stringMatching(/nothing was written to .*csv/) });
+  for (const format of formats) expect(readFileSync(join(out, format), 'utf8'), format).toBe('earlier');
+});
+
+test("a grade that ends after Ctrl-C is neither saved nor exported, because the student's compiler got it too", async () => {
+  const out = newFolder();
+  const terminal = { ...memoryTerminal({ out: '', err: '' }), signal: AbortSignal.abort() };
+  const flags = ['--lab', 'vote', '--runs', '1', '--out', out, '--gradescope', join(out, 'results.json')];
+  const code = await runInTerminal(['lab', 'grade', submit('vote'), ...flags], terminal);
+  expect([code, readdirSync(out)]).toEqual([130, []]);
+});

@@ -3,7 +3,7 @@
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
-import type { LabGradeFlags } from '../lab/grade.ts';
+import type { LabGradeFlags } from '../lab/grade-settings.ts';
 import type { LabStartFlags } from '../lab/lab.ts';
 import { HELP_EXAMPLES } from './examples.ts';
 import { outOption, sharedOption } from './shared-options.ts';

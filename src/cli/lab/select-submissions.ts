@@ -10,7 +10,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { assertInputsSurvive } from '../io/overwrite.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { findEntry } from './entries.ts';
-import type { LabGradeFlags } from './grade.ts';
+import type { LabGradeFlags } from './grade-settings.ts';
 import { builtInLabs, LAB_COPY, requireLab } from './lab-directory.ts';
 import { describeFoundFiles } from './report.ts';
 import { collectSubmissions, type CollectedSubmissions, type StudentFile } from './submissions.ts';

@@ -1,0 +1,48 @@
+/** Names and saves the failed run of each graded item. */
+
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Grade } from '../../lab/grade.ts';
+import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
+import { writeOutputFile } from '../io/output.ts';
+import type { Settings } from './grade-settings.ts';
+import type { GradeJson, RetryJson } from './json.ts';
+import { recordFailedSeed } from './last-failure-record.ts';
+import { savePracticeRuns } from './practice-runs.ts';
+import { fileStem } from './student-names.ts';
+import { itemNumber } from './traces.ts';
+
+/** Returns the file of the failed run for each graded item, after saving what a student's next test needs. */
+export function keepRuns(settings: Settings, grade: GradeJson, retry: RetryJson | null): (string | null)[] {
+  const { practice } = settings;
+  if (practice === null) return runFiles(settings, grade);
+
+  if (grade.lab !== LOG_LAB.id) {
+    return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry);
+  }
+
+  recordFailedSeed(practice.record, grade, retry);
+  return runFiles(settings, grade);
+}
+
+export function saveRuns(settings: Settings, grade: GradeJson, marks: Grade['marks']): void {
+  marks.forEach(({ scenario, diagram }, i) => {
+    const run = scenario ?? diagram;
+    if (run !== undefined) writeOutputFile('--out', runFile(settings, grade, i), run);
+    else rmSync(runFile(settings, grade, i), { force: true });
+  });
+}
+
+/** Returns the file name for a failed run: a scenario, or a diagram for labs whose runs are not scenarios. */
+function runFile({ out }: Settings, grade: GradeJson, mark: number): string {
+  return join(
+    out ?? '',
+    `${fileStem(grade)}-${itemNumber(grade, mark)}.${grade.marks[mark]?.story === undefined ? 'yaml' : 'svg'}`,
+  );
+}
+
+/** Returns the file of the failed run for each graded item; null for items without one. */
+function runFiles(settings: Settings, grade: GradeJson): (string | null)[] {
+  const hasRun = ({ scenario, story }: GradeJson['marks'][number]): boolean => scenario !== null || story !== undefined;
+  return grade.marks.map((mark, i) => (settings.out !== null && hasRun(mark) ? runFile(settings, grade, i) : null));
+}
