@@ -3,7 +3,7 @@
  * system properties that override it.
  */
 
-import { describeAssumedReleases } from '../mutations/releases.ts';
+import { modeledRelease, describeAssumedReleases } from '../mutations/releases.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { withAuthProvider } from '../scenario/settings/security-settings.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
@@ -125,8 +125,8 @@ function resolveAdminPort(
   { adminPort = null, preset }: ServeRequest,
   { settings, preset: named }: ParsedSource,
 ): { readonly port: number | null; readonly warnings: readonly string[] } {
-  const isOff =
-    adminPort === null && settings.adminPort !== null && (preset ?? named) === 'master' && !settings.requestsAdmin;
+  const isMaster = modeledRelease(preset ?? named ?? 'fixed') === 'master';
+  const isOff = adminPort === null && settings.adminPort !== null && isMaster && !settings.requestsAdmin;
   return isOff
     ? {
         port: null,

@@ -19,12 +19,20 @@ const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {
   '3.9': 5,
 };
 
-/** Default target release of an upgrade. */
+/** The newest release that Zablab knows, which is the default target of an upgrade. */
 export const NEWEST_RELEASE: string = '3.9.5';
 
-/** A later patch release of a known line counts as that line's last known one. Any other name stands for itself. */
+/** The release line that `master` leads to. */
+export const MASTER_LINE = '3.10';
+
+/**
+ * Returns the release whose bugs this one is assumed to have: `master` for its line, and the last known release of any
+ * other line for a later patch. Any other name stands for itself.
+ */
 export function modeledRelease(name: string): string {
-  const [, line = '', patch] = /^(3\.\d)\.([1-9]\d?)$/.exec(name) ?? [];
+  const [, line = '', patch] = /^(3\.\d+)\.(0|[1-9]\d?)$/.exec(name) ?? [];
+  if (line === MASTER_LINE) return 'master';
+
   const last = LAST_PATCH_BY_LINE[line];
   return last !== undefined && Number(patch) > last ? `${line}.${last}` : name;
 }
@@ -37,7 +45,7 @@ export function describeAssumedReleases(names: readonly string[]): string[] {
   );
 }
 
-/** The short form, which follows the release's number. It's empty for a known release. */
+/** Returns the short form, which follows the release's number. It's empty for a known release. */
 export function assumedReleaseSuffix(name: string): string {
   return modeledRelease(name) === name ? '' : ` (modeled as ${modeledRelease(name)})`;
 }
@@ -95,7 +103,7 @@ function rankOf(release: string): number {
 /** Returns a number that orders releases, or null if there is no such release. */
 function rankIfAny(release: string): number | null {
   if (release === 'master') return Infinity;
-  const [, line = '', minor, patch] = /^(3\.(\d))\.(\d+)$/.exec(release) ?? [];
+  const [, line = '', minor, patch] = /^(3\.(\d+))\.(\d+)$/.exec(release) ?? [];
   const last = LAST_PATCH_BY_LINE[line];
   return last !== undefined && Number(patch) <= last ? Number(minor) * 100 + Number(patch) : null;
 }

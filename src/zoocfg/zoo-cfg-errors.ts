@@ -4,6 +4,7 @@
  */
 
 import { compareText } from '../base/text.ts';
+import { modeledRelease } from '../mutations/releases.ts';
 import {
   ConfigError,
   illegalArgument,
@@ -73,7 +74,8 @@ const checkTimeInterval: Check = (value) => {
 };
 
 function checkOf(key: string, preset: string | null): Check | undefined {
-  return key === PURGE_INTERVAL && (preset === 'master' || preset === 'fixed') ? checkTimeInterval : CHECKS.get(key);
+  const takesUnits = preset !== null && ['master', 'fixed'].includes(modeledRelease(preset));
+  return key === PURGE_INTERVAL && takesUnits ? checkTimeInterval : CHECKS.get(key);
 }
 
 type Values = ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 
-import { isInReleases, isRelease } from '../mutations/releases.ts';
+import { isInReleases, isRelease, MASTER_LINE, modeledRelease } from '../mutations/releases.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
 
@@ -88,8 +88,8 @@ export function findWeightsWithoutServer(values: Values): string[] {
  */
 function findPortClashes(values: Values, members: readonly Member[], release: string | null): string[] {
   const enabled = values.get('admin.enableServer');
-  const hasAdmin =
-    release === 'master' ? isTrue(enabled ?? '') : enabled !== 'false' && release?.startsWith('3.4') !== true;
+  const isMaster = release !== null && (release === MASTER_LINE || modeledRelease(release) === 'master');
+  const hasAdmin = isMaster ? isTrue(enabled ?? '') : enabled !== 'false' && release?.startsWith('3.4') !== true;
   const clashesOf = (member?: Member): string[] => {
     const ports = [
       ['the client port', member?.client ?? values.get('clientPort')],

@@ -34,7 +34,22 @@ test('only a later patch of a known line counts as another release', () => {
     }
   }
   expect(describeAssumedReleases(RELEASE_PRESETS)).toEqual([]);
-  expect(['3.10.0', '4.9.7', '3.9.07', '3.9', '3.9.7.1', '3.3.7', '3.4.8', 'v3.9.7'].filter(isPreset)).toEqual([]);
+  expect(
+    ['3.11.0', '3.10', '3.10.00', '3.010.0', '4.9.7', '3.9.07', '3.9', '3.9.7.1', '3.3.7', '3.4.8', 'v3.9.7'].filter(
+      isPreset,
+    ),
+  ).toEqual([]);
+});
+
+test('3.10 stands for master, and comes after 3.9', async () => {
+  expect([modeledRelease('3.10.0'), presetMutations('3.10.12')]).toEqual(['master', presetMutations('master')]);
+  const { out } = await zablab(['releases', '3.9.5', '3.10.0']);
+  expect(out).toMatch(/changed in 3\.10\.0, so it assumes the bugs of master[^]*from 3\.9\.5 to master/);
+
+  const cfg = fileWith('zoo.cfg', 'dataDir=/data\nclientPort=8080\nautopurge.purgeInterval=30m\n');
+  const checkOn = async (preset: string) => (await zablab(['serve', '--preset', preset, '--check', cfg])).out;
+  expect((await checkOn('3.10.0')).replaceAll('3.10.0', 'master')).toBe(await checkOn('master'));
+  expect(await checkOn('3.9.5')).toMatch(/purgeInterval/);
 });
 
 test.for(LAST_OF_LINES)('a run on a later patch of %s has the same trace', async (last) => {

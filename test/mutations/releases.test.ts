@@ -82,7 +82,7 @@ test('the presets are fixed, master, and every release since 3.4.9, newest first
 test.each([
   ['3.4.8', '3.4.9'],
   ['v3.6.9', '3.6.4'],
-  ['3.10.0', '3.9.5'],
+  ['3.11.0', '3.9.5'],
   ['3.8', '3.8.0'],
 ])('for %s the nearest release is suggested: %s', (requested, near) => {
   expect(unknownNameMessage('preset', requested, RELEASE_PRESETS)).toMatch(`did you mean ${near}?`);

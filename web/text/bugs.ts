@@ -101,7 +101,7 @@ export const BUG_PAGE_TEXT = {
 
     if (isInMaster) return "ZooKeeper's master branch still has this bug. The highlighted releases are affected.";
     if (fixes.join() === 'master') {
-      return 'The fix is on master, but no release has it yet. The highlighted releases are affected.';
+      return 'The fix is on master, but in no release that Zablab knows. The highlighted releases are affected.';
     }
 
     return `Upgrade to ${fixes.join(' or ')}, or to a later release on ${fixes.length === 1 ? 'that line' : 'those lines'}. The highlighted releases are affected.`;

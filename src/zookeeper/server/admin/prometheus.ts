@@ -1,6 +1,7 @@
 /** Metrics under the names and types of ZooKeeper's PrometheusMetricsProvider, for its endpoint and for `mntr`. */
 
 import { peek } from '../../../base/parts.ts';
+import { followsMaster } from '../config/features.ts';
 import { doubleText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
 import {
@@ -23,12 +24,9 @@ interface Summary {
   readonly quantiles: readonly (readonly [quantile: number, value: number])[];
 }
 
-/**
- * Master has moved to version 1 of the Prometheus client, which names and formats metrics differently. No release has
- * that yet.
- */
+/** Whether the server has version 1 of the Prometheus client, which names and formats metrics differently. */
 function hasNewClient({ config }: ServerContext): boolean {
-  return config.preset === 'master';
+  return followsMaster(config);
 }
 
 function countersOf(ctx: ServerContext): (readonly [string, number])[] {

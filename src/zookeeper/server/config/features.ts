@@ -22,7 +22,7 @@ const FEATURES = {
   isoBuildDate: '3.7.0',
   laterMetrics: '3.7.0',
   adminSnapshots: '3.9.0',
-  /** ZOOKEEPER-5015, which only master has so far. */
+  /** ZOOKEEPER-5015. */
   shedConnections: '3.10.0',
 } as const;
 
@@ -53,6 +53,11 @@ export function hasFeature(config: Config, feature: keyof typeof FEATURES): bool
 
 export function hasOperation(config: Config, op: Operation['op']): boolean {
   return !config.matchesRelease || isAtLeast(config, OPERATIONS[op] ?? '3.0.0');
+}
+
+/** Whether the preset is `master`, or a release that stands for it. */
+export function followsMaster({ preset }: Config): boolean {
+  return preset === 'master' || (preset.startsWith('3.') && rankOf(preset) >= rankOf('3.10.0'));
 }
 
 function isAtLeast(config: Config, first: string): boolean {
