@@ -18,8 +18,8 @@ export interface AttachRealServerOptions {
   readonly config: string;
   readonly classPath: string;
   readonly log: (line: string) => void;
-  /** Called with an InputError if the jars turn out to be unusable. */
-  readonly onBroken: (error: Error) => void;
+  /** Called with an InputError if the jars or this machine turn out to be unusable. */
+  readonly onBroken: (error: unknown) => void;
 }
 
 /** Starts the real server. Resolves with a function that ends its process, without waiting until the server has started. */

@@ -1,6 +1,6 @@
 /**
  * The methods at which the debugger stops a real server's threads, and the fact that each breakpoint reports to the
- * simulation. Method names and argument slots are those of ZooKeeper 3.6 to 3.9.
+ * simulation. Method names and argument slots are those of ZooKeeper 3.6 to 3.10.
  */
 
 import type { RealServerObservation } from '../ensemble/real-action.ts';

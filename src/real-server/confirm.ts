@@ -30,7 +30,7 @@ import {
   type ExpectedBehavior,
 } from './expected-behavior.ts';
 import { retryIfPortTaken } from './ports.ts';
-import { detectRelease, type ZooKeeperRelease } from './release.ts';
+import type { ZooKeeperRelease } from './release.ts';
 import { runWithRealServer, type RealRunResult, type RealRunOptions } from './run.ts';
 import { withRelaxedTiming } from './scenario-variants.ts';
 import { buildLockstepSchedule } from './schedule.ts';
@@ -52,6 +52,8 @@ export interface ConfirmOptions extends Pick<RealRunOptions, 'real' | 'classPath
   readonly file: string;
   /** Options of the run in the model. */
   readonly options: RunOptions;
+  /** Returns the jars' release. It's called only if a real server can run the scenario. */
+  readonly findRelease: () => Promise<ZooKeeperRelease>;
   /** Whether control runs follow a confirmed violation. */
   readonly hasControls: boolean;
   /**
@@ -100,7 +102,7 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
   const { file, real, onPart, signal } = requested;
   onPart('model', 0);
   const model = simulateBaseline(parseScenario(requested.scenario, file), requested.options, real, requested.log);
-  const release = detectRelease(requested.classPath);
+  const release = await requested.findRelease();
   const forecast = predictReleaseBehavior(model, real, release.preset);
   const modelMs = Math.round(model.result.virtualUs / 1000);
   const { scenario, seed } = model.run;

@@ -6,9 +6,11 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { javaCommand } from './java-command.ts';
 import { configureLogging } from './logging.ts';
 import type { ServerPorts } from './ports.ts';
 import { javaPropertyFlags, formatZooCfg, type RealServerSettings } from './settings.ts';
+import { explainFileError } from './setup-error.ts';
 
 export interface JavaProcessOptions {
   /** Empty directory for the server's data, configuration and log. */
@@ -22,6 +24,8 @@ export interface JavaProcessOptions {
   readonly javaOption: string;
   /** Called when the server process ends without having been killed from here. */
   readonly onExit: () => void;
+  /** Called if the server's files can't be written. */
+  readonly onBroken: (error: unknown) => void;
   readonly log: (line: string) => void;
 }
 
@@ -62,7 +66,7 @@ export class JavaProcess {
     return join(this.#options.directory, 'server.log');
   }
 
-  /** Log output of the latest process. */
+  /** Returns the log output of the latest process. */
   newLog(): string {
     return readFileSync(this.#log).subarray(this.#logBegins).toString('utf8');
   }
@@ -77,7 +81,19 @@ export class JavaProcess {
 
   /** Waits until the previous process has ended, calls `prepare`, and starts a new process. */
   start(prepare: () => void): void {
-    void this.#startAfter(this.#ended, prepare);
+    this.#startAfter(this.#ended, prepare).catch((error: unknown) => this.#fail(error));
+  }
+
+  #fail(error: unknown): void {
+    this.#options.onBroken(explainFileError(error));
+  }
+
+  #appendToLog(chunk: Buffer): void {
+    try {
+      appendFileSync(this.#log, chunk);
+    } catch (error) {
+      this.#fail(error);
+    }
   }
 
   async #startAfter(ended: Promise<void>, prepare: () => void): Promise<void> {
@@ -104,13 +120,15 @@ export class JavaProcess {
     const watcher = startWatcher(isTemporary ? directory : null);
     const child =
       watcher === null
-        ? spawn('java', java, { stdio: ['ignore', 'pipe', 'pipe'] })
-        : spawn('sh', ['-c', REPORT_PID, 'sh', 'java', ...java], { stdio: ['ignore', 'pipe', 'pipe', watcher.stdin] });
+        ? spawn(javaCommand(), java, { stdio: ['ignore', 'pipe', 'pipe'] })
+        : spawn('sh', ['-c', REPORT_PID, 'sh', javaCommand(), ...java], {
+            stdio: ['ignore', 'pipe', 'pipe', watcher.stdin],
+          });
 
     // The server's output is piped to the log from here, because a simulated full disk would stop the server from
     // writing it.
     for (const output of [child.stdout, child.stderr]) {
-      output?.on('data', (chunk: Buffer) => appendFileSync(this.#log, chunk));
+      output?.on('data', (chunk: Buffer) => this.#appendToLog(chunk));
     }
 
     this.#child = child;
@@ -160,7 +178,7 @@ export class JavaProcess {
     return this.#threads().some(({ state }) => state === 'R' || this.#isHeldUp(state));
   }
 
-  /** The longest that one thread has waited for a processor or the disk since the last call, which was `elapsedMs` ago. */
+  /** Returns the longest wait of a thread for a processor or the disk since the last call, `elapsedMs` ago. */
   takeWaitedMs(elapsedMs: number): number {
     const threads = this.#threads();
     const before = this.#waits;

@@ -1,21 +1,19 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
 
 import { spawnSync } from 'node:child_process';
-import { isPreset } from '../mutations/presets.ts';
-import { modeledRelease } from '../mutations/releases.ts';
-import { InputError } from '../scenario/input-error.ts';
+import { isInReleases, isRelease, MASTER_LINE, modeledRelease } from '../mutations/releases.ts';
+import { javaCommand } from './java-command.ts';
+import { SetupError } from './setup-error.ts';
 import { lastExceptionLine } from './startup-failure.ts';
 
 export interface ZooKeeperRelease {
   /** The version that the server reports, such as `3.9.4`. */
   readonly version: string;
-  /** The preset that models it. For a release that's newer than Zablab, this is the latest one of its line. */
+  /** The preset that models it. For a release that's newer than Zablab, it's an assumption. */
   readonly preset: string;
 }
 
-const SUPPORTED_RELEASE_LINES: readonly string[] = ['3.6', '3.7', '3.8', '3.9'];
-/** The version of a build from ZooKeeper's master branch. */
-const MASTER_VERSION = '3.10.0-SNAPSHOT';
+const OLDEST_LINE = '3.6';
 const VERSION_CLASS = 'org.apache.zookeeper.Version';
 const VERSION_MS_MAX = 120_000;
 const CLASS_PATH_ADVICE =
@@ -23,15 +21,13 @@ const CLASS_PATH_ADVICE =
 
 /** Whether `confirm` can run the release that this preset models. */
 export function canRunAsRealServer(preset: string): boolean {
-  return (
-    preset === 'master' || (isPreset(preset) && SUPPORTED_RELEASE_LINES.some((line) => preset.startsWith(`${line}.`)))
-  );
+  return isRelease(preset) && isInReleases(`${OLDEST_LINE}.0-master`, preset);
 }
 
-/** Throws an InputError if Java or ZooKeeper is missing, or if the release isn't supported. */
+/** Returns the jars' release. Throws a SetupError if Java or ZooKeeper is missing, or if the release isn't supported. */
 export function detectRelease(classPath: string): ZooKeeperRelease {
   const { error, stdout, stderr } = spawnSync(
-    'java',
+    javaCommand(),
     ['-XX:TieredStopAtLevel=1', '-cp', classPath, VERSION_CLASS, '--short'],
     {
       encoding: 'utf8',
@@ -39,15 +35,14 @@ export function detectRelease(classPath: string): ZooKeeperRelease {
     },
   );
   if (error !== undefined) {
-    throw new InputError(
-      { file: '--real', line: 0, column: 0 },
-      `couldn't run \`java\` (${error.message}). Install Java 11 or later.`,
+    throw new SetupError(
+      `couldn't run Java (${error.message}). Install Java 11 or later, and set JAVA_HOME or put \`java\` on the PATH.`,
     );
   }
   return parseVersionOutput(`${stdout}\n${stderr}`, classPath);
 }
 
-/** Parses the output of ZooKeeper's Version class. */
+/** Returns the release in the output of ZooKeeper's Version class. */
 export function parseVersionOutput(output: string, classPath: string): ZooKeeperRelease {
   const [, number, snapshot = ''] = /^(\d+\.\d+\.\d+)(-SNAPSHOT)?/m.exec(output) ?? [];
   if (number === undefined) {
@@ -61,11 +56,9 @@ export function parseVersionOutput(output: string, classPath: string): ZooKeeper
   }
 
   const version = number + snapshot;
-  if (version === MASTER_VERSION) return { version, preset: 'master' };
-
   if (!canRunAsRealServer(number)) {
     throw jarError(
-      `ZooKeeper ${version} isn't supported as a real server. Use a release from ${SUPPORTED_RELEASE_LINES[0]} to ${SUPPORTED_RELEASE_LINES.at(-1)}.`,
+      `ZooKeeper ${version} isn't supported as a real server. Use a release from ${OLDEST_LINE} to ${MASTER_LINE}.`,
     );
   }
 
@@ -76,7 +69,7 @@ export function parseVersionOutput(output: string, classPath: string): ZooKeeper
  * Returns the error for a server log that shows an incomplete class path, or null. Such a failure says nothing about
  * ZooKeeper.
  */
-export function findClassPathError(log: string): InputError | null {
+export function findClassPathError(log: string): SetupError | null {
   const [, missing] =
     /(?:NoClassDefFoundError: |Could not find or load main class )([\w$]+(?:[./][\w$]+)+)/.exec(log) ?? [];
   if (missing !== undefined) {
@@ -98,6 +91,6 @@ export function findClassPathError(log: string): InputError | null {
   return null;
 }
 
-export function jarError(message: string): InputError {
-  return new InputError({ file: '--jar', line: 0, column: 0 }, message);
+export function jarError(message: string): SetupError {
+  return new SetupError(message, '--jar');
 }

@@ -78,6 +78,15 @@ const AFTER_VIOLATION_US = 10_000_000;
 const AFTER_UNTIL_US = 2_000_000;
 
 export async function runWithRealServer(options: RealRunOptions): Promise<RealRunResult> {
+  const directory = options.keepIn ?? mkdtempSync(join(tmpdir(), 'zablab-'));
+  try {
+    return await runInDirectory(directory, options);
+  } finally {
+    if (options.keepIn === null) rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+async function runInDirectory(directory: string, options: RealRunOptions): Promise<RealRunResult> {
   const start = performance.now();
   const servers = scenarioServers(options.scenario.document);
   const ports = await choosePorts(servers);
@@ -86,11 +95,16 @@ export async function runWithRealServer(options: RealRunOptions): Promise<RealRu
   const opened = runArgumentsFromHeader(head);
   const run = openRun(opened.scenario, opened.options);
   const simulation = openSimulation(run);
-  const directory = options.keepIn ?? mkdtempSync(join(tmpdir(), 'zablab-'));
   const ending = new RunCompletion(options);
   let exactThrough = options.schedule === null ? 0 : Infinity;
   const onDoubt = (): void => void (exactThrough = Math.min(exactThrough, simulation.ensemble.world.events));
-  const { server, pacer, lockstep } = await connect(simulation, options, { ports, config, directory, onDoubt }, ending);
+  const setup = { ports, config, directory, onDoubt };
+  const { server, pacer, lockstep } = await connect(simulation, options, setup, ending).catch((error: unknown) => {
+    // Its timer would keep the command from exiting.
+    ending.end(false);
+    throw error;
+  });
+
   const lag = new LagMeter({
     matters: () => lockstep === null || lockstep.isOver || options.schedule?.isLiveness === true,
     takeWaitedMs: (elapsedMs) => server.takeWaitedMs(elapsedMs),
@@ -123,7 +137,6 @@ export async function runWithRealServer(options: RealRunOptions): Promise<RealRu
     pacer.stop();
     simulation.onEvent = null;
     await server.close();
-    if (options.keepIn === null) rmSync(directory, { recursive: true, force: true });
   }
 }
 

@@ -48,7 +48,7 @@ export interface RealServerOptions {
   readonly keepsFirstSnapshot: boolean;
   readonly act: (input: RealServerInput) => void;
   /** Called with an InputError if the jars, the configuration, or this machine keep the server from starting. */
-  readonly onBroken: (error: Error) => void;
+  readonly onBroken: (error: unknown) => void;
   /** Called if another program has taken one of the ensemble's ports since they were chosen. */
   readonly onPortTaken: () => void;
   /** Called when the process ended by itself. The node must then end too. */
@@ -128,6 +128,7 @@ export class RealServer {
       settings,
       javaOption: java.javaOption,
       onExit: () => this.#onExit(),
+      onBroken: options.onBroken,
       log,
     });
 
@@ -145,9 +146,17 @@ export class RealServer {
   }
 
   static async open(ensemble: Ensemble, options: RealServerOptions): Promise<RealServer> {
+    let server: RealServer;
     const onStopped = (stopped: SuspendedThread<FactBreakpoint>): void => server.#onStopped(stopped);
     const java = await JavaDebugger.open([...FACT_BREAKPOINTS, ...(options.lockstep?.breakpoints() ?? [])], onStopped);
-    const server = new RealServer(ensemble, options, java);
+
+    try {
+      server = new RealServer(ensemble, options, java);
+    } catch (error) {
+      // The debugger's port would keep the command from exiting.
+      java.close();
+      throw error;
+    }
     return server;
   }
 

@@ -35,7 +35,7 @@ export function findSetupError(log: string): InputError | null {
     : 'ended before it had loaded its data';
   const reason = lastExceptionLine(log).replace(/^Caused by: /, '');
   return new InputError(
-    { file: '--real', line: 0, column: 0 },
+    { file: '', line: 0, column: 0 },
     `the real server ${what}, so nothing was tested. Its log ends with: ${reason}`,
   );
 }
@@ -58,7 +58,7 @@ export function parseStartupFailure(log: string): Extract<RealServerObservation,
   return { type: 'refused-to-start', why: cause ?? lastExceptionLine(log), operands: [] };
 }
 
-/** First line of the last exception in a log, or the log's last line if there is none. */
+/** Returns the first line of the last exception in a log, or the log's last line if there is none. */
 export function lastExceptionLine(log: string): string {
   const lines = log.trimEnd().split('\n');
   return (lines.findLast((line) => /^(Caused by: )?[\w.]+(Exception|Error): /.test(line)) ?? lines.at(-1) ?? '').slice(
@@ -67,7 +67,7 @@ export function lastExceptionLine(log: string): string {
   );
 }
 
-/** Number of times that a NullPointerException has aborted synchronization with a leader. */
+/** Returns the number of times that a NullPointerException has aborted synchronization with a leader. */
 export function countSyncNullPointers(log: string): number {
   return log.match(/Exception when following the leader\r?\njava\.lang\.NullPointerException/g)?.length ?? 0;
 }

@@ -1,16 +1,20 @@
 // `confirm` without --real, and with a directory. A stand-in gives the real server's verdicts, so no Java is needed.
 
-import { expect, test } from 'vitest';
+import { writeFileSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { chooseRealServer } from '../../src/cli/serve/choose-server.ts';
 import { confirmFiles, outcomeOfFile, type TrialRunner } from '../../src/cli/serve/confirm-files.ts';
 import { formatConfirmTable } from '../../src/cli/serve/confirm-table.ts';
+import { keptBugDirectory, keptDirectory } from '../../src/cli/serve/kept-directories.ts';
 import { retryIfPortTaken } from '../../src/real-server/ports.ts';
 import { buildLockstepSchedule } from '../../src/real-server/schedule.ts';
 import { simulateBaseline } from '../../src/real-server/simulated-run.ts';
 import type { VerdictReason } from '../../src/real-server/verdict.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { memoryTerminal } from '../support/command-line.ts';
+import { memoryTerminal, zablab } from '../support/command-line.ts';
+import { newFolder } from '../support/folder.ts';
 
 /** Counterexamples from hunts. */
 const FILES: Record<string, string> = {
@@ -64,7 +68,8 @@ async function confirm(files: string[], reasons: Record<string, VerdictReason>, 
     isInterrupted: async () => started.length > runsMax,
   };
 
-  const results = await confirmFiles(files, runner);
+  const results = [];
+  for await (const result of confirmFiles(files, runner)) results.push(result);
   const all = { named: '.', release: '3.8.0', results, fileCount: files.length, wallMs: 0 };
   return {
     started,
@@ -120,6 +125,55 @@ test('Ctrl-C keeps the finished rows, and makes none of the run that it ended', 
   );
   expect(outcomes).toEqual(['same']);
   expect(answer).toContain('Interrupted, with 1 file left.');
+});
+
+test("no run's directory is or contains another's", () => {
+  const files = ['race.yaml', 'race/small.yaml', 'a.yaml', 'A.yml', 'b.yaml', 'b.yaml.yaml', 'racer.yaml', 'bugs.yaml'];
+  expect(files.map((file) => keptDirectory(file, files))).toEqual([
+    'race.yaml',
+    'race/small',
+    'a.yaml',
+    'A.yml',
+    'b',
+    'b.yaml.yaml',
+    'racer',
+    'bugs',
+  ]);
+  expect([keptBugDirectory('bugs/x', files), keptBugDirectory('bugs/x', ['bugs/y.yaml'])]).toEqual([
+    '_bugs/x',
+    'bugs/x',
+  ]);
+});
+
+/** Returns a directory with a refused scenario and a healthy one. Java is only in JAVA_HOME, and only has a version. */
+function prepareDirectory(version: string): string {
+  const folder = newFolder();
+  mkdirSync(join(folder, 'bin'));
+  writeFileSync(join(folder, 'bin', 'java'), `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
+  writeFileSync(join(folder, 'zookeeper.jar'), '');
+  writeFileSync(join(folder, 'a.yaml'), FILES['invalid.yaml']!);
+  writeFileSync(join(folder, 'b.yaml'), FILES['healthy.yaml']!);
+
+  vi.stubEnv('PATH', folder);
+  vi.stubEnv('JAVA_HOME', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  return folder;
+}
+
+test('an unusable temporary directory ends the command after the finished rows, with one line', async () => {
+  const folder = prepareDirectory('3.10.0');
+  vi.stubEnv('TMPDIR', join(folder, 'missing'));
+  const { code, out, err } = await zablab(['confirm', folder, '--jar', folder]);
+  expect(out).toMatch(/^ZooKeeper 3\.10\.0 .*\nInterrupted, with 1 file left[^]*REFUSED +a\.yaml/);
+  expect(err).toMatch(/assumes the bugs of master[^]*\nzablab: couldn't write the real server's files \(ENOENT.*\n$/);
+  expect(code).toBe(2);
+});
+
+test('a missing Java blames no flag', async () => {
+  const folder = prepareDirectory('3.8.0');
+  vi.stubEnv('JAVA_HOME', join(folder, 'missing'));
+  const { code, err } = await zablab(['confirm', folder, '--jar', folder]);
+  expect([code, err]).toEqual([2, expect.stringMatching(/^zablab: couldn't run Java .*JAVA_HOME/)]);
 });
 
 test('the real server saves an epoch whose file was in place when the simulated one was killed', () => {

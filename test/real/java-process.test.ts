@@ -41,7 +41,7 @@ test.for([
   ];
 
   const command = startNode(argv, {
-    env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` },
+    env: { ...process.env, JAVA_HOME: '', PATH: `${folder}:${process.env['PATH']}` },
     stdio: 'ignore',
   });
 

@@ -1,7 +1,7 @@
 // A run with a real server ends on time even if no simulated event is left. A script that refuses its data takes the
 // place of Java.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { runWithRealServer } from '../../src/real-server/run.ts';
@@ -18,6 +18,7 @@ test.for([
 ] as const)('a run whose only server has exited ends by itself: %s', async ([, until, schedule]) => {
   const folder = newFolder();
   writeFileSync(join(folder, 'java'), REFUSING_JAVA, { mode: 0o755 });
+  vi.stubEnv('JAVA_HOME', '');
   vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);
   onTestFinished(() => void vi.unstubAllEnvs());
   const text = `name: x\nensemble: { servers: 1, standaloneEnabled: false }\n${until}script: [wait: 10ms]\n`;
@@ -35,4 +36,28 @@ test.for([
   });
 
   expect([firstViolationOf(result)?.property, isComplete]).toEqual(['I-BOOT', true]);
+});
+
+test("a log that can't be written fails the run, and not the process", async () => {
+  const folder = newFolder();
+  const keepIn = join(folder, 'kept');
+  mkdirSync(join(folder, 'bin'));
+  const java = `#!/bin/sh\nrm -r "${keepIn}"\necho started\nexec sleep 60\n`;
+  writeFileSync(join(folder, 'bin', 'java'), java, { mode: 0o755 });
+  vi.stubEnv('JAVA_HOME', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+
+  const run = runWithRealServer({
+    scenario: parseScenario('script: [wait: 10ms]', 'x.yaml'),
+    real: 's1',
+    classPath: folder,
+    seed: '1',
+    schedule: null,
+    keepsFirstSnapshot: false,
+    keepIn,
+    wallMsMax: 30_000,
+    log: () => undefined,
+    signal: new AbortController().signal,
+  });
+  await expect(run).rejects.toThrow("couldn't write the real server's files");
 });

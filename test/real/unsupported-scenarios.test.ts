@@ -30,6 +30,7 @@ async function refusal(name: string, real: string, scenario = readBuiltInScenari
       file: name,
       real,
       classPath: 'nowhere.jar',
+      findRelease: () => Promise.reject(new Error('a refused scenario needs no Java')),
       options: {},
       hasControls: false,
       keepIn: null,

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { javaCommand } from '../../real-server/java-command.ts';
 import type { ServerAddress } from './wire-client.ts';
 
 export interface ServerProcesses {
@@ -75,7 +76,7 @@ export interface ZooKeeperInstallation {
 export function findZooKeeper(): ZooKeeperInstallation | null {
   const release = '3.8.0';
   const jar = `/usr/share/java/zookeeper-${release}.jar`;
-  return existsSync(jar) && spawnSync('java', ['-version']).status === 0 ? { jar, release } : null;
+  return existsSync(jar) && spawnSync(javaCommand(), ['-version']).status === 0 ? { jar, release } : null;
 }
 
 /** JVM flags of the real servers. They skip fsync, because simulated servers do not wait for a disk either. */
@@ -111,7 +112,10 @@ export async function startZooKeeper(
     );
 
     const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-    const child = spawn('java', [...flags, '-cp', jar, main, join(own, 'zoo.cfg')], { stdio: 'ignore', cwd: own });
+    const child = spawn(javaCommand(), [...flags, '-cp', jar, main, join(own, 'zoo.cfg')], {
+      stdio: 'ignore',
+      cwd: own,
+    });
     killOnExit(child);
     return child;
   });

@@ -194,7 +194,7 @@ Examples:
   zablab confirm bugs/zookeeper-4643 --real s1 --record real.ndjson
   zablab replay real.ndjson                     replay that recording without Java
 
-Works with ZooKeeper 3.6 to 3.9. Requires Java 11 or later, including its debugging (JDWP) library.
+Works with ZooKeeper 3.6 to 3.10. Requires Java 11 or later (17 for 3.10), including its debugging (JDWP) library.
 ${exitCodes("the real server didn't confirm the model's result")}`,
   serve: `
 Examples:

@@ -5,6 +5,7 @@
 
 import { findMutation } from '../../mutations/catalog.ts';
 import type { ConfirmationResult } from '../../real-server/confirm.ts';
+import { SetupError } from '../../real-server/setup-error.ts';
 import { firstViolationOf, VERDICT_BY_REASON } from '../../real-server/verdict.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
@@ -57,23 +58,21 @@ export interface TrialRunner {
 
 const NEEDS_FALLBACK: readonly FileOutcome[] = ['inconclusive', 'untested', 'refused'];
 
-/** Returns a result for each file, up to the one that was interrupted. */
-export async function confirmFiles(files: readonly string[], runner: TrialRunner): Promise<FileResult[]> {
-  const results: FileResult[] = [];
+/** Yields each file's result, up to the one that was interrupted. */
+export async function* confirmFiles(files: readonly string[], runner: TrialRunner): AsyncGenerator<FileResult, void> {
   const fallbacks = new Map<string, Trial>();
 
   for (const named of files) {
     const { trial: own, bugs } = await tryScenario(named, runner, false);
-    if (await runner.isInterrupted()) break;
+    if (await runner.isInterrupted()) return;
 
     const fallback = NEEDS_FALLBACK.includes(outcomeOfTrial(own))
       ? await tryBugScenarios(named, bugs, runner, fallbacks)
       : null;
-    if (await runner.isInterrupted()) break;
+    if (await runner.isInterrupted()) return;
 
-    results.push({ bugs, own, fallback });
+    yield { bugs, own, fallback };
   }
-  return results;
 }
 
 export function outcomeOfFile({ own, fallback }: FileResult): FileOutcome {
@@ -94,7 +93,10 @@ export function outcomeOfTrial(trial: Trial): FileOutcome {
   return VERDICT_BY_REASON[reason] === 'parted' ? 'different' : 'inconclusive';
 }
 
-/** Tries each bug's scenario until one is confirmed. `tried` keeps a scenario from running twice. */
+/**
+ * Returns the trial of the first bug's scenario that's confirmed, or else of the last. `tried` keeps a scenario from
+ * running twice.
+ */
 async function tryBugScenarios(
   named: string,
   bugs: readonly string[],
@@ -134,8 +136,7 @@ async function tryScenario(
     const done = await runner.run(named, input, choice.real, isFallback);
     return { trial: { named, ...choice, done, wallMs: performance.now() - start }, bugs };
   } catch (error) {
-    // Unusable jars would fail every other file too.
-    if (!(error instanceof InputError) || error.place.file === '--jar') throw error;
+    if (!(error instanceof InputError) || error instanceof SetupError) throw error;
     return {
       trial: { named, refusal: error.place.line === 0 ? error.what : `line ${error.place.line}: ${error.what}` },
       bugs,

@@ -1,6 +1,7 @@
 /** Runs one scenario with a real server for `zablab confirm`, and shows how far it has come. */
 
 import { confirmOnRealServer, type ConfirmationResult, type ConfirmOptions } from '../../real-server/confirm.ts';
+import { explainFileError } from '../../real-server/setup-error.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 
 const PHASE_LABELS = {
@@ -10,7 +11,7 @@ const PHASE_LABELS = {
   control: 'running the real server again as a control',
 } as const;
 
-/** `heading` begins the progress line. */
+/** Returns the scenario's result. `heading` begins the progress line. */
 export async function confirmWithProgress(
   options: Omit<ConfirmOptions, 'onPart'>,
   heading: string,
@@ -28,6 +29,8 @@ export async function confirmWithProgress(
 
   try {
     return await confirmOnRealServer({ ...options, onPart });
+  } catch (error) {
+    throw explainFileError(error);
   } finally {
     clearInterval(ticking);
     progress.clear();

@@ -25,7 +25,7 @@ export interface ConfirmedFiles {
   /** The real server's ZooKeeper version. */
   readonly release: string;
   readonly results: readonly FileResult[];
-  /** More than the results after Ctrl-C. */
+  /** More than the results after Ctrl-C or an error. */
   readonly fileCount: number;
   readonly wallMs: number;
 }
@@ -33,7 +33,7 @@ export interface ConfirmedFiles {
 export interface ConfirmFilesJson {
   readonly formatVersion: 1;
   readonly release: string;
-  /** False after Ctrl-C. */
+  /** False after Ctrl-C or an error. */
   readonly complete: boolean;
   readonly files: readonly {
     readonly file: string;

@@ -6,7 +6,7 @@
 import { existsSync, rmdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
-import { detectRelease } from '../../real-server/release.ts';
+import { detectRelease, type ZooKeeperRelease } from '../../real-server/release.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -29,6 +29,7 @@ import { buildConfirmJson } from './confirm-json.ts';
 import { formatConfirmReport } from './confirm-report.ts';
 import { confirmWithProgress } from './confirm-run.ts';
 import { buildConfirmFilesJson, formatConfirmedFile, formatConfirmTable } from './confirm-table.ts';
+import { keptBugDirectory, keptDirectory } from './kept-directories.ts';
 import { checkRealServerName, resolveClassPath } from './real-flags.ts';
 
 export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
@@ -69,7 +70,12 @@ async function confirmWithServer(
   const log = (line: string): void => terminal.err(`zablab: ${escapeControlChars(line)}\n`);
   const run = { scenario: scenario.source, file: scenario.file, options, real, classPath, signal, log };
   const done = await confirmWithProgress(
-    { ...run, hasControls: flags.control, keepIn: flags.keep ?? null },
+    {
+      ...run,
+      findRelease: () => readRelease(classPath, terminal),
+      hasControls: flags.control,
+      keepIn: flags.keep ?? null,
+    },
     '',
     terminal,
   );
@@ -91,7 +97,8 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
   warnOfUnplayedSteps(terminal, input.scenario);
   const classPath = checkFlags(flags);
   const { signal } = terminal;
-  const release = detectRelease(classPath);
+  const release = await readRelease(classPath, terminal);
+  const findRelease = (): Promise<ZooKeeperRelease> => Promise.resolve(release);
 
   const log = (line: string): void => terminal.err(`zablab: ${escapeControlChars(line)}\n`);
   const runner: TrialRunner = {
@@ -105,14 +112,14 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
       }
       const keepIn = flags.keep === undefined ? null : join(flags.keep, isFallback ? basename(name) : '');
       const run = { scenario: scenario.source, file: scenario.file, options, real, classPath, signal, log };
-      return confirmWithProgress({ ...run, hasControls: flags.control, keepIn }, '', terminal);
+      return confirmWithProgress({ ...run, findRelease, hasControls: flags.control, keepIn }, '', terminal);
     },
   };
 
-  const results = await confirmFiles([named], runner);
-  const [result] = results;
+  const { value: result } = await confirmFiles([named], runner).next();
   if (result === undefined) return EXIT_CODE.interrupted;
 
+  const results = [result];
   const [recorded] = listRealRuns(result);
   if (recorded === undefined && 'refusal' in result.own) {
     throw new InputError({ file: named, line: 0, column: 0 }, result.own.refusal);
@@ -134,7 +141,10 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
   return exitCodeOf(results);
 }
 
-/** It makes no control runs, because they would double the time, and change no outcome. */
+/**
+ * Returns the exit code for all files. It makes no control runs, because they would double the time, and change no
+ * outcome.
+ */
 async function confirmDirectory(
   named: string,
   files: readonly string[],
@@ -151,7 +161,9 @@ async function confirmDirectory(
 
   const classPath = checkFlags(flags);
   const { signal } = terminal;
-  const release = detectRelease(classPath);
+  const release = await readRelease(classPath, terminal);
+  const findRelease = (): Promise<ZooKeeperRelease> => Promise.resolve(release);
+  const paths = files.map((file) => relative(named, file));
 
   const tell = (line: string): void => {
     if (flags.quiet !== true) terminal.err(`${escapeControlChars(line)}\n`);
@@ -171,10 +183,8 @@ async function confirmDirectory(
       return input;
     },
     run: (name, { scenario, options }, real, isFallback) => {
-      const keepIn =
-        flags.keep === undefined
-          ? null
-          : join(flags.keep, isFallback ? name : relative(named, name).replace(/\.ya?ml$/i, ''));
+      const directory = isFallback ? keptBugDirectory(name, paths) : keptDirectory(relative(named, name), paths);
+      const keepIn = flags.keep === undefined ? null : join(flags.keep, directory);
       const run = {
         scenario: scenario.source,
         file: scenario.file,
@@ -184,22 +194,44 @@ async function confirmDirectory(
         signal,
         log: (line: string) => tell(`  ${line}`),
       };
-      return confirmWithProgress({ ...run, hasControls: false, keepIn }, `  with a real ${real}: `, terminal);
+      return confirmWithProgress(
+        { ...run, findRelease, hasControls: false, keepIn },
+        `  with a real ${real}: `,
+        terminal,
+      );
     },
   };
 
-  const results = await confirmFiles(files, runner);
+  const results: FileResult[] = [];
+  const printRows = (): void => {
+    const wallMs = performance.now() - start;
+    const all = { named, release: release.version, results, fileCount: files.length, wallMs };
+    printResult(terminal, flags, { json: buildConfirmFilesJson(all), ...formatConfirmTable(all, terminal) });
+  };
 
-  const all = { named, release: release.version, results, fileCount: files.length, wallMs: performance.now() - start };
-  printResult(terminal, flags, { json: buildConfirmFilesJson(all), ...formatConfirmTable(all, terminal) });
+  try {
+    for await (const result of confirmFiles(files, runner)) results.push(result);
+  } catch (error) {
+    if (results.length > 0) printRows();
+    throw error;
+  }
+
+  printRows();
   return results.length < files.length ? EXIT_CODE.interrupted : exitCodeOf(results);
+}
+
+/** Returns the jars' release. Ctrl-C also ends the Java that reads it, which mustn't be blamed on the jars. */
+async function readRelease(classPath: string, terminal: Terminal): Promise<ZooKeeperRelease> {
+  const release = await terminal.atOnce(() => detectRelease(classPath));
+  warnOfAssumedReleases(terminal, release.version);
+  return release;
 }
 
 function exitCodeOf(results: readonly FileResult[]): ExitCode {
   return results.every((result) => AGREEING_OUTCOMES.includes(outcomeOfFile(result))) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
-/** Checks the flags before any work is done, and returns the real server's class path. */
+/** Returns the real server's class path, after checking the flags before any work is done. */
 function checkFlags({ keep, record, jar }: ConfirmFlags): string {
   if (keep !== undefined && existsSync(keep)) {
     throw new InputError({ file: '--out', line: 0, column: 0 }, `${keep} already exists. Name a new directory.`);

@@ -18,7 +18,7 @@ export interface PreparedRealServer {
   readonly join: (
     gateway: Gateway,
     log: (line: string) => void,
-    onBroken: (error: Error) => void,
+    onBroken: (error: unknown) => void,
   ) => Promise<() => Promise<void>>;
   /** Returns the ensemble for scripts: it rejects lines that a real server cannot execute. */
   readonly guard: (serving: ServedEnsemble) => ServedEnsemble;
