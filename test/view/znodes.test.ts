@@ -31,7 +31,7 @@ test("a write that was replayed but never committed doesn't make the committed v
   const tree = treeOf(sessionAt('failures/leader-in-minority', 2067, '1'), -1);
   expect(tree.rows.find(({ key }) => key === '/a')?.facts.versions).toMatchObject([
     { nodes: [1, 2, 3], state: { excerpt: [{ text: '1' }], status: 'current' } },
-    { nodes: [0, 4], state: { excerpt: [{ text: 'minority' }], status: 'uncommitted' } },
+    { nodes: [0, 4], state: { excerpt: [{ text: 'minority' }], status: 'abandoned' } },
   ]);
   expect(outline(tree)).toContain('/a s1 and s5 have “minority”');
 });

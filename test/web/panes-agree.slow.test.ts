@@ -46,9 +46,10 @@ function* compareCopies(session: Session, { stage }: Frame): Generator<string> {
         : collectZnodeFacts(overlay, card.path).versions.find(({ nodes }) => nodes.includes(node));
     if (card === null || version === undefined) continue;
 
-    const onCard =
-      card.value === null ? 'missing' : card.isUncommitted ? 'uncommitted' : card.isStale ? 'stale' : 'current';
-    const inTree = version.state?.status ?? 'missing';
+    const committed = card.value === null ? 'missing' : card.isStale ? 'stale' : 'current';
+    const onCard = card.isAbandoned ? 'abandoned' : card.isUncommitted ? 'uncommitted' : committed;
+    const change = version.uncommitted?.nodes.includes(node) === true ? version.uncommitted : version.state;
+    const inTree = change?.status ?? 'missing';
     if (onCard !== inTree) yield `${card.path} is ${onCard} on a card, but ${inTree} in Znodes`;
   }
 }

@@ -83,7 +83,7 @@ export function subjectRemarks(
     znode === null
       ? ''
       : `${znode.path} ${znode.value === null ? SERVER_TEXT.missing : `is ${truncateText(znode.value, 40) || 'empty'}`}`,
-    znode?.isUncommitted === true ? SERVER_TEXT.uncommitted : '',
+    uncommittedWordings(znode)[0] ?? '',
     znode?.isStale === true ? SERVER_TEXT.stale : '',
     znode !== null && znode.watchers.length > 0 ? `${SERVER_TEXT.watch} ${znode.watchers.join(', ')}` : '',
     write === null ? '' : `${write.zxid} ${stages?.join(' and ') || 'not fsynced'}`,
@@ -99,13 +99,20 @@ function rejoinRemarks(rejoin: RejoinProgress): string[] {
     : rejoinStages(rejoin).flatMap(({ label, isDone }) => (isDone ? label : []));
 }
 
+/** Returns the words for a copy that isn't committed, longest first; none for any other copy. */
+function uncommittedWordings(znode: ZnodeCopy | null): string[] {
+  if (znode?.isUncommitted !== true) return [];
+  return znode.isAbandoned === true ? [SERVER_TEXT.abandoned, SERVER_TEXT.uncommitted] : [SERVER_TEXT.uncommitted];
+}
+
 /** What's unusual about a server's copy of a znode, longest wording first. */
-export function copyRemarks(
-  { value, isStale, isUncommitted, owner }: ZnodeCopy,
-  isRunning: boolean,
-  gap: string,
-): string[] {
-  if (isUncommitted) return [...(gap === '' ? [] : [`${SERVER_TEXT.uncommitted}, ${gap}`]), SERVER_TEXT.uncommitted];
+export function copyRemarks(znode: ZnodeCopy, isRunning: boolean, gap: string): string[] {
+  const { value, isStale, isUncommitted, owner } = znode;
+  if (isUncommitted) {
+    const wordings = uncommittedWordings(znode);
+    return gap === '' ? wordings : [...wordings.map((wording) => `${wording}, ${gap}`), ...wordings];
+  }
+
   if (gap !== '') return [gap, 'log differs'].filter(({ length }) => length <= gap.length);
   if (isStale && isRunning) return [SERVER_TEXT.stale];
   if (owner !== null) return [SERVER_TEXT.owner(owner, String), `${owner.client}’s session`, 'ephemeral'];

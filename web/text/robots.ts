@@ -21,6 +21,7 @@ export const SERVER_TEXT = {
   missing: 'doesn’t exist',
   noData: '(no data)',
   uncommitted: 'uncommitted',
+  abandoned: 'never committed',
   stale: 'stale',
   onDisk: 'on disk',
   deleted: (path: string) => `delete ${path}`,

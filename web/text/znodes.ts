@@ -4,7 +4,7 @@ import { truncateText } from '../../src/base/text.ts';
 import { zxidText } from '../../src/base/zxid.ts';
 import type { TreeViewModel, TreeRow } from '../../src/view/znodes/view-model.ts';
 import type { ZnodeResults } from '../../src/view/znodes/results.ts';
-import type { ProposedValue, ZnodeState, ZnodeVersion } from '../../src/view/znodes/znode-facts.ts';
+import type { ProposedValue, UncommittedChange, ZnodeState, ZnodeVersion } from '../../src/view/znodes/znode-facts.ts';
 import { SERVER_TEXT } from './robots.ts';
 
 export const ZNODES_TEXT = {
@@ -19,6 +19,7 @@ export const ZNODES_TEXT = {
   missing: 'doesn’t exist',
   stale: SERVER_TEXT.stale,
   uncommitted: SERVER_TEXT.uncommitted,
+  abandoned: SERVER_TEXT.abandoned,
   noData: 'no data',
 } as const;
 
@@ -68,6 +69,24 @@ export function pendingWriteText({ zxid, data }: ProposedValue, exists: boolean)
 
 const quoted = (data: string): string => `“${truncateText(data, 32)}”`;
 
+/** Returns what's wrong with a version, such as `stale` or `deletion never committed`; '' for nothing. */
+export function versionStatusText({ state, uncommitted }: ZnodeVersion): string {
+  if (uncommitted === null) return state?.status === 'stale' ? ZNODES_TEXT.stale : '';
+  return `${state === null ? 'deletion ' : ''}${ZNODES_TEXT[uncommitted.status]}`;
+}
+
+/** Returns how a tree comes to have an uncommitted change, and what follows from it. */
+export function uncommittedText({ status, isUnreadable }: UncommittedChange): string {
+  const sentences = [
+    'A server that steps down or restarts replays its whole log, committed or not.',
+    isUnreadable && 'No client can see this change.',
+    status === 'abandoned'
+      ? 'A later epoch began without it.'
+      : 'The next leader commits it only if its own log has it.',
+  ];
+  return sentences.filter((sentence) => sentence !== false).join(' ');
+}
+
 /**
  * The line under a znode's name. A difference between servers matters most, then a pending write, then the znode's
  * kind.
@@ -82,6 +101,10 @@ export function znodeCaption(
   if (folded > 0) return differBelow === 0 ? '' : `${formatCount(differBelow)} ${differVerb(differBelow)}`;
 
   if (first !== undefined && second !== undefined && lines === 1) {
+    const wordings = uncommittedWordings(facts.versions, nameOf);
+    const shortest = wordings.at(-1);
+    if (shortest !== undefined) return wordings.find(fits) ?? shortest;
+
     const names = second.nodes.map(nameOf);
     const naming = (who: string): string => difference(first, second, who);
     const whole = naming(namesText(names));
@@ -94,8 +117,29 @@ export function znodeCaption(
   if (write !== undefined) return pendingWriteText(write, first?.state !== null);
   if (differBelow > 0 && !isOpen) return `${formatCount(differBelow)} below ${differVerb(differBelow)}`;
   if (lines > 1) return '';
-  if (first === undefined || first.state === null) return ZNODES_TEXT.missing;
-  return first.state.status === 'uncommitted' ? ZNODES_TEXT.uncommitted : znodeKindText(first.state);
+  if (first === undefined) return ZNODES_TEXT.missing;
+  if (first.uncommitted !== null) return versionStatusText(first);
+  return first.state === null ? ZNODES_TEXT.missing : znodeKindText(first.state);
+}
+
+/** Returns the captions for the first version that isn't committed, longest first; none if all of them are. */
+function uncommittedWordings(versions: readonly ZnodeVersion[], nameOf: (node: number) => string): string[] {
+  const version = versions.find(({ uncommitted }) => uncommitted !== null);
+  const other = versions.find((each) => each !== version);
+  if (version === undefined || version.uncommitted === null || other === undefined) return [];
+
+  const status = versionStatusText(version);
+  const who = namesText(version.uncommitted.nodes.map(nameOf));
+  if (version.state === null) return [`${status} on ${who}`, status, 'uncommitted deletion'];
+
+  // The row shows the first value, so the caption adds the other one.
+  if (version === versions.find(({ state }) => state !== null)) {
+    const rest = difference(version, other, namesText(other.nodes.map(nameOf)));
+    return [`${status} on ${who}; ${rest}`, `${status}; ${rest}`, `${status} on ${who}`, status];
+  }
+
+  const value = quoted(excerptText(version.state));
+  return [`${value} ${status} on ${who}`, `${value} ${status}`, `${status} on ${who}`, `uncommitted ${value}`];
 }
 
 function difference({ state: mine }: ZnodeVersion, { state, nodes }: ZnodeVersion, who: string): string {

@@ -4,22 +4,28 @@
  */
 
 import { peek } from '../../base/parts.ts';
-import type { Zxid } from '../../base/zxid.ts';
+import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
-import { serverView } from '../../ensemble/views.ts';
+import { currentServers, serverView } from '../../ensemble/views.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import { isUncommitted, type CommitRecord, type CommittedCounters } from '../record/commits.ts';
+import { znodeChangesOf } from '../record/znode-changes.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
+import type { LogTail } from '../stage/log-tail.ts';
 
 /**
- * stale: a running server has applied a newer committed write of the znode, or its deletion.
- * uncommitted: its write isn't committed. A server applies such writes when it replays its log.
+ * A server applies such writes when it replays its log.
+ * uncommitted: the next leader may still commit it.
+ * abandoned: a later epoch began without it, so Logs calls it never committed.
  */
-export type CopyStatus = 'current' | 'stale' | 'uncommitted';
+export type UncommittedStatus = 'uncommitted' | 'abandoned';
+
+/** stale: a running server has applied a newer committed write of the znode, or its deletion. */
+export type CopyStatus = 'current' | 'stale' | UncommittedStatus;
 
 interface Copy {
   readonly mzxid: Zxid;
@@ -35,7 +41,9 @@ export interface CopySource {
   readonly running: readonly ServerHandle[];
 }
 
-/** While a server loads its disk or a SNAP, its tree is only half there, and says nothing about its copies. */
+type CommitSource = Pick<CopySource, 'ensemble' | 'committed'>;
+
+/** Whether the tree is whole. While a server loads its disk or a SNAP, its tree says nothing about its copies. */
 export function hasLoadedTree(ensemble: Ensemble, { node, refs }: ServerHandle): boolean {
   return serverView(ensemble, node).power === 'up' && peek(ensemble.world.parts, refs.database).initialized;
 }
@@ -43,7 +51,7 @@ export function hasLoadedTree(ensemble: Ensemble, { node, refs }: ServerHandle):
 export function copyStatus(source: CopySource, path: string, copy: Copy): CopyStatus {
   const { mzxid } = copy;
   const { ensemble, committed, running } = source;
-  if (isUncommitted(committed, mzxid)) return 'uncommitted';
+  if (isUncommitted(committed, mzxid)) return uncommittedStatus(source, mzxid);
 
   const { parts } = ensemble.world;
   const isAhead = (server: ServerHandle): boolean => {
@@ -55,6 +63,28 @@ export function copyStatus(source: CopySource, path: string, copy: Copy): CopySt
   };
 
   return running.some(isAhead) ? 'stale' : 'current';
+}
+
+/** Returns the status of the deletion that took a znode from a server's tree; null if it's committed or unknown. */
+export function deletionStatus(source: CommitSource, tail: LogTail, path: string): UncommittedStatus | null {
+  const upTo = hasLoadedTree(source.ensemble, tail.server) ? tail.applied : Infinity;
+  const deletion = tail.records.findLast(({ txn }) => {
+    const isReplayed = tail.covered <= txn.zxid && txn.zxid <= upTo;
+    return isReplayed && znodeChangesOf(txn).some((change) => change.path === path && change.text === null);
+  });
+  if (deletion === undefined || !isUncommitted(source.committed, deletion.txn.zxid)) return null;
+
+  return uncommittedStatus(source, deletion.txn.zxid);
+}
+
+/** Returns `abandoned` once the newest epoch is later and established, because its leader committed all that it kept. */
+function uncommittedStatus({ ensemble, committed }: CommitSource, zxid: Zxid): UncommittedStatus {
+  const leader = findCurrentLeader(ensemble);
+  const servers = leader === null ? currentServers(ensemble) : [leader];
+  const newest = Math.max(...servers.map(({ node }) => serverView(ensemble, node).currentEpoch));
+
+  const isEstablished = leader !== null || committed.has(newest);
+  return isEstablished && epochOf(zxid) < newest ? 'abandoned' : 'uncommitted';
 }
 
 function isDeletedBy(
@@ -73,8 +103,8 @@ function isDeletedBy(
 }
 
 /**
- * A new leader deletes the ephemeral znodes of sessions that it doesn't know, without a transaction. A write that it
- * lost isn't that.
+ * Whether the server deleted the copy without a transaction, as a new leader does for sessions that it doesn't know. A
+ * write that it lost isn't that.
  */
 function isDroppedByLeader({ ensemble, commits }: CopySource, server: ServerHandle, copy: Copy): boolean {
   const isLost = commits.rollbacks.some(({ event, history }) => event <= ensemble.world.events && history < copy.mzxid);

@@ -11,9 +11,16 @@ import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { visibleMarks } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';
-import { excerptText, namesText, pendingWriteText, ZNODES_TEXT } from '../../text/znodes.ts';
+import {
+  excerptText,
+  namesText,
+  pendingWriteText,
+  uncommittedText,
+  versionStatusText,
+  ZNODES_TEXT,
+} from '../../text/znodes.ts';
 import { ServersWithVersion } from '../znodes/Holders.tsx';
-import { MarkedText, versionStatus } from '../znodes/Value.tsx';
+import { MarkedText, VALUE_LOOKS } from '../znodes/Value.tsx';
 import { Rows } from './DetailsView.tsx';
 import { EditButtons, EditPrompt, type StartedEdit } from './ZnodeEdits.tsx';
 import './inspect.css';
@@ -76,16 +83,22 @@ interface VersionProps {
 }
 
 function Version({ details: { servers, facts }, version, value, isBad }: VersionProps): ReactElement {
-  const { state, nodes } = version;
-  const status = versionStatus(state);
-  const names = namesText(servers.flatMap(({ node, name }) => (nodes.includes(node) ? [name] : [])));
+  const { state, nodes, uncommitted } = version;
+  const status = versionStatusText(version);
+  const namesOf = (some: readonly number[]): string =>
+    namesText(servers.flatMap(({ node, name }) => (some.includes(node) ? [name] : [])));
+
   return (
-    <div className="znode-card-version" data-standing={status} data-bad={isBad || undefined}>
+    <div
+      className="znode-card-version"
+      data-standing={VALUE_LOOKS[state?.status ?? 'current']}
+      data-bad={isBad || undefined}
+    >
       <p>
         <ServersWithVersion servers={servers} versions={facts.versions} version={version} />
-        {status !== undefined && <b>{TEXT.statusOn(ZNODES_TEXT[status], names)}</b>}
+        {status !== '' && <b>{TEXT.statusOn(status, namesOf(uncommitted?.nodes ?? nodes))}</b>}
         <span className="muted gap">
-          {state === null ? TEXT.statusOn(ZNODES_TEXT.missing, names) : TEXT.version(state.version)}
+          {state === null ? TEXT.statusOn(ZNODES_TEXT.missing, namesOf(nodes)) : TEXT.version(state.version)}
         </span>
         {value?.isBinary === true && <span className="tag">{TEXT.binary}</span>}
         {state !== null && state.mzxid > 0 && (
@@ -108,6 +121,7 @@ function Version({ details: { servers, facts }, version, value, isBad }: Version
           )}
         </pre>
       )}
+      {uncommitted !== null && <p className="muted">{uncommittedText(uncommitted)}</p>}
     </div>
   );
 }

@@ -3,13 +3,13 @@ import type { ReactElement } from 'react';
 import type { ValuePiece } from '../../../src/view/znodes/value-diff.ts';
 import type { ZnodeState } from '../../../src/view/znodes/znode-facts.ts';
 
-/**
- * Whether a version is uncommitted or stale. Returns undefined for the newest committed version, which is drawn in full
- * yellow.
- */
-export function versionStatus(state: ZnodeState | null): 'uncommitted' | 'stale' | undefined {
-  return state?.status === 'current' ? undefined : state?.status;
-}
+/** How a value is drawn. The newest committed one is in full yellow. */
+export const VALUE_LOOKS = {
+  current: undefined,
+  stale: 'stale',
+  uncommitted: 'uncommitted',
+  abandoned: 'uncommitted',
+} as const;
 
 export function MarkedText({ pieces }: { readonly pieces: readonly ValuePiece[] }): ReactElement {
   return (
@@ -19,7 +19,7 @@ export function MarkedText({ pieces }: { readonly pieces: readonly ValuePiece[] 
 
 export function Excerpt({ state }: { readonly state: ZnodeState }): ReactElement {
   return (
-    <code className="znode-data" data-standing={versionStatus(state)}>
+    <code className="znode-data" data-standing={VALUE_LOOKS[state.status]}>
       <MarkedText pieces={state.excerpt ?? []} />
     </code>
   );

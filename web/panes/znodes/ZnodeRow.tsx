@@ -9,7 +9,7 @@ import * as words from '../../text/znodes.ts';
 import { showChildren, toggleRow } from './browsing.ts';
 import { ServersWithVersion } from './Holders.tsx';
 import { fitNames, type PlacedZnode } from './layout.ts';
-import { Excerpt, versionStatus } from './Value.tsx';
+import { Excerpt } from './Value.tsx';
 import { measureText } from '../ensemble/layout/text-fit.ts';
 
 export interface TreeProps {
@@ -139,7 +139,6 @@ type PartProps = Pick<Props, 'row' | 'tree'>;
 function VersionLines({ row: { facts, lines }, tree }: PartProps): ReactElement[] {
   return facts.versions.slice(0, lines - 1).map((version) => {
     const { state, nodes } = version;
-    const status = versionStatus(state);
     const hasData = state !== null && words.excerptText(state) !== '';
     return (
       <span key={nodes[0]} className="znode-version">
@@ -148,7 +147,7 @@ function VersionLines({ row: { facts, lines }, tree }: PartProps): ReactElement[
         ) : (
           <small>{words.ZNODES_TEXT[state === null ? 'missing' : 'noData']}</small>
         )}
-        <small className="znode-status">{status && words.ZNODES_TEXT[status]}</small>
+        <small className="znode-status">{words.versionStatusText(version)}</small>
         <ServersWithVersion servers={tree.servers} versions={facts.versions} version={version} />
       </span>
     );
