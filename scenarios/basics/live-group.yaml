@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Live group
 about: >
-  Two clients each write once a second, and have an ephemeral znode under /online. It lasts as long as its client's session, which a long outage can
+  Two clients start out writing once a second, and have an ephemeral znode under /online. It lasts as long as its client's session, which a long outage can
   end. The run never stops, so break something and see what it costs.
 timing: realistic
 ensemble:

@@ -151,6 +151,7 @@ export const FACT_TEXT = {
     `${acts(servers, 'give')} up`,
     servers.length === 1 ? reason : reason.replace(/^it /, 'each '),
   ],
+  retries: (server: string, reason: string): RowWords => [`${server} keeps retrying`, reason],
   stopsLeading: (leader: string): RowWords => ['Too few acks', `${leader} no longer leads`],
   kept: (leader: string): RowWords => ['Committed', `${leader} takes over with it`],
   dropped: (leader: string): RowWords => ['Discarded', `${leader} takes over without it`],

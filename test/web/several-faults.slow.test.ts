@@ -5,14 +5,29 @@ import { keepSequenceNumber } from '../../web/panes/ensemble/scene/znode-text.ts
 import { placeFaultLabels } from '../../web/panes/timeline/fault-labels.ts';
 import { layOutStrip, textWidth } from '../../web/panes/timeline/lane-layout.ts';
 import { conditionText } from '../../web/text/captions.ts';
-import { foldedFaultsText } from '../../web/text/injected-faults.ts';
+import { impactText } from '../../web/text/fault-result.ts';
+import { faultsText, foldedFaultsText } from '../../web/text/injected-faults.ts';
+import { isToldByVotes, rowText } from '../../web/text/story.ts';
+import { uncommittedText, znodeCaption } from '../../web/text/znodes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { findLatestStep } from '../../web/worker/live/steps.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
+import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
+import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
+import { repeats } from '../support/sample.ts';
 import { describePlan, planFaults, playPlan } from './generated-faults.ts';
 import { openLive, playTo } from './live-run.ts';
-import { eventOf, NOTHING } from './moment.ts';
+import { openGroup, playMenuSequence, takeLocks, wait } from './menu-sequences.ts';
+import { eventOf, NOTHING, treeOf } from './moment.ts';
+import { listClaims, storyEntries } from './story-claims.ts';
+import { resultCauses } from './why.ts';
+
+const impactsOf = (session: Session): string[] =>
+  frameAt(session, NOTHING).live.results.map((result) => impactText(result).join(''));
+
+function znodeCaptions(session: Session): string[] {
+  return treeOf(session, -1).rows.map((row) => `${row.key}: ${znodeCaption(row, (node) => `s${node + 1}`)}`);
+}
 
 test("the strip has the bar's faults, and no mark's label lies on a bar", () => {
   const failures = new Set<string>();
@@ -64,4 +79,96 @@ test("Inspect shows a step's own event at its rest, but the cursor's on the way 
 
 test('a sequential name keeps its number', () => {
   expect(keepSequenceNumber('/queue/alice-696-0000000001', 112, 12)).toMatch(/^\/queue.*…0+1$/);
+});
+
+test('after any three faults and repairs from the menus, Story and Znodes say only what’s true', () => {
+  const failures = new Set<string>();
+  const topics = new Set<string>();
+  for (let seed = 1; seed <= repeats(100, 13); seed++) {
+    for (const rest of playMenuSequence(seed)) {
+      for (const { topic, says, isTrue } of listClaims(rest)) {
+        topics.add(topic);
+        if (!isTrue) failures.add(`seed ${seed} (${rest.clicks.map(({ label }) => label).join(', ')}): ${says}`);
+      }
+    }
+  }
+
+  expect([...failures]).toEqual([]);
+  expect([...topics].sort()).toEqual(['chart', 'click', 'copy', 'latency', 'loop', 'result', 'winner']);
+});
+
+test('a minority’s values and deletions are uncommitted, and “never” only once a later epoch has begun', () => {
+  const split = playTo(playTo(openGroup(5), 3, { partition: [['s2', 's5', 'bob']] }), 20);
+  expect(znodeCaptions(split)).toContain('/bob: “9” never committed on s2 and s5');
+  expect(znodeCaptions(split)).toContain('/online/alice: deletion never committed on s2 and s5');
+
+  // No side can elect another leader.
+  const stuck = playTo(playTo(openGroup(3), 3, { partition: [['s3', 'bob'], ['s1'], ['s2']] }), 20);
+  expect(znodeCaptions(stuck)).toContain('/online/alice: deletion uncommitted on s3');
+  expect(znodeCaptions(stuck).join()).not.toMatch('never');
+
+  const { versions } = treeOf(split, -1).rows.find(({ key }) => key === '/bob')!.facts;
+  expect(uncommittedText(versions[1]!.uncommitted!)).toMatch('No client can see this change.');
+});
+
+test('a winner with a lower ID keeps its reason', () => {
+  const session = playTo(playTo(playTo(openGroup(3), 3, { kill: 's3' }), 8, { kill: 's1' }), 11, { start: 's3' });
+  const { row } = storyEntries(playTo(session, 13)).find((entry) => entry.kind === 'open')!;
+  expect([rowText(row!, null), isToldByVotes(row!)]).toEqual([expect.stringMatching('later epoch than s3'), false]);
+});
+
+test('a wait for a lock isn’t a write’s latency', () => {
+  const session = openGroup(3);
+  takeLocks(session);
+  playTo(session, 6.5, { kill: 'bob' });
+
+  const { latencyUs, latencyExtremes, clients } = frameAt(playTo(session, 18), NOTHING).live;
+  expect(Math.max(latencyUs!, clients[0]!.latencyUs!)).toBeLessThan(20_000);
+  expect(latencyExtremes).toBeNull();
+});
+
+test.for([
+  [{ disk: { server: 's3', lying: 'true' } }, 'matters only if s3 loses power'],
+  [{ disk: { server: 's3', lateNames: 'true' } }, 'matters only if s3 loses power'],
+  [{ disk: { server: 's1', slow: '100' } }, 'only if a quorum needs s1’s disk'],
+  [{ dns: { server: 's2', resolves: 'false' } }, 'only for new connections to s2'],
+  [{ clock: { server: 's1', speed: '10%' } }, 'when s1 has to send a heartbeat or notice a failure in time'],
+] as const)('a quiet fault says when it would matter: %j', ([line, clause]) => {
+  const session = playTo(playTo(openGroup(3), 3, line), 7);
+  expect(impactsOf(session)).toEqual([expect.stringContaining(clause)]);
+  expect(impactsOf(playTo(playTo(session, 7, { calm: 'all' }), 11))).toEqual(['Writes weren’t interrupted.']);
+});
+
+test('a harmless pause’s result doesn’t pass for the answer to the next fault', () => {
+  const session = playTo(playTo(openGroup(5), 3, { pause: 's4' }), 7);
+  expect(impactsOf(session)).toEqual(['Writes weren’t interrupted.']);
+  expect(impactsOf(playTo(playTo(session, 7, { pause: 's5' }), 10))).toEqual([
+    'Writes weren’t interrupted at the time.',
+  ]);
+});
+
+test('votes don’t fold while the election is undecided', () => {
+  const { rows } = chartAtCursor(playTo(playTo(openGroup(3), 3, { kill: 's3' }), 3.003), {}).chart!;
+  expect(rows.map(({ name }) => name)).toEqual(['Election', 'vote s1', 'vote s3', 'vote s2', 'vote s2']);
+});
+
+test('a split counts its servers apart from its clients', () => {
+  const session = playTo(openGroup(9), 3, { partition: [['s2', 's7', 's8', 's9', 'bob']] });
+  const fault = activeBranch(wait(session, 1000)).eventLog.live.faults.actions.at(-1)!;
+  expect(faultsText({ faults: [fault], faultCount: 1 })).toBe('You isolated 4 servers and bob.');
+});
+
+test.for([
+  ['s2 > s3', /^$/],
+  ['s3 > s2', /syncLimit/],
+] as const)('Why? adds only a timeout to a follower’s departure, after a cut of %s', ([cut, reason]) => {
+  const session = playTo(playTo(openGroup(3), 3, { cut }), 17);
+  const causes = resultCauses(session, frameAt(session, NOTHING).live.results.at(-1)!.event);
+  const entries = storyEntries(session, causes);
+  expect(entries.filter((entry) => entry.kind === 'cause' && entry.cause.subject === 's2')).toEqual([]);
+
+  const reasons = entries.flatMap((entry) =>
+    entry.kind === 'row' && !entry.row.isSetup && entry.row.quoted.facts.kind === 'trigger' ? entry.reason : [],
+  );
+  expect(reasons).toEqual([expect.stringMatching(reason)]);
 });

@@ -1,6 +1,7 @@
 /** Text of the result card. A card is revised only about once a second, so it speaks of the past. */
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
+import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import type { LastingHoldup } from '../../src/view/live/holdup.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
@@ -54,7 +55,7 @@ const SLOW_RETURN_US = 2_000_000;
 /** After a longer election, a repair isn't what writes were waiting for in the end. */
 const SLOW_ELECTION_US = 2_000_000;
 
-/** Lost writes come before any outage. */
+/** Returns what the faults cost. Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
   const { lost } = result.writes;
   const service = (result.application && costText(result.application)) ?? quorumText(result) ?? serviceText(result);
@@ -157,10 +158,32 @@ function serviceText(result: FaultResult): Emphasized {
     case 'slowed':
       return [`${requests} took up to `, timeSpanText(impact.slowestUs), '.'];
     case 'unnoticed':
-      return [`${requests} weren’t interrupted.`, '', ''];
+      return [`${requests} weren’t interrupted${impact.isDated ? ' at the time' : ''}.${riskText(result)}`, '', ''];
     default:
-      return ['No client wrote in the meantime.', '', ''];
+      return [`No client wrote in the meantime.${riskText(result)}`, '', ''];
   }
+}
+
+/** Returns when a single fault that has cost nothing would matter, after a space; '' for any other result. */
+function riskText({ faults: [fault], faultCount, repairs, elected, loop }: FaultResult): string {
+  const isQuiet = faultCount === 1 && repairs.length === 0 && elected === null && loop === null;
+  const clause = isQuiet && !fault.isOnClients ? riskClause(fault) : null;
+  return clause === null ? '' : ` The fault ${clause}.`;
+}
+
+function riskClause({ action, targets: [name] }: FaultAction): string | null {
+  if (action.type === 'dns') return `matters only for new connections to ${name}`;
+  if (action.type === 'clock') {
+    return action.percent < 100
+      ? `matters when ${name} has to send a heartbeat or notice a failure in time`
+      : `matters if ${name} gives up on a peer or a session too early`;
+  }
+
+  if (action.type !== 'disk') return null;
+  const { full = false, failing = null, slow = 1, lying = false, lateNames = false } = action.faults;
+  if (full || failing !== null) return null;
+  if (lying || lateNames) return slow > 1 ? null : `matters only if ${name} loses power`;
+  return slow > 1 ? `slows writes only if a quorum needs ${name}’s disk` : null;
 }
 
 /** `violated` is the first invariant that was violated by then. Without a new leader's word, nobody knows what was lost. */

@@ -3,6 +3,8 @@ import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 
 const NAMES_MAX = 3;
 
-/** Names a few servers or clients, and counts more than that. */
-export const listText = (names: readonly string[], noun: string): string =>
-  names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names);
+/** Returns the names of a few servers or clients, or the count of more than that. */
+export const nameOrCount = (names: readonly string[], noun: string): readonly string[] =>
+  names.length > NAMES_MAX ? [pluralize(names.length, noun)] : names;
+
+export const listText = (names: readonly string[], noun: string): string => joinWithAnd(nameOrCount(names, noun));

@@ -1,5 +1,6 @@
 /** The sentence for each step, which the caption and Story share. */
 import { describeLeftRole } from '../../src/text/narration/left-role.ts';
+import { chosenFaults } from '../../src/view/live/clicks.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { Step, StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
@@ -72,10 +73,12 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
   }
 }
 
-/** Describes the actions of one click or script line, which are all faults or all repairs. */
+/** Describes the actions of one click or script line. */
 export function actionsText(actions: readonly [FaultAction, ...FaultAction[]], run: RunInfo | null): string {
-  const [{ isRepair, isByUser, text }] = actions;
-  if (!isRepair) return faultsText({ faults: actions, faultCount: actions.length }, 'present');
+  const [{ isByUser, text }] = actions;
+  const [first, ...others] = chosenFaults(actions);
+  if (first !== undefined) return faultsText({ faults: [first, ...others], faultCount: 1 + others.length }, 'present');
+
   const clause = clauseText(actions, isByUser ? 'active' : 'present');
   return asSentence(clause === null ? text : `${isByUser ? 'you ' : ''}${clause}`, run);
 }

@@ -1,5 +1,6 @@
 /** Text of the Story tab. */
 import { pluralize } from '../../src/base/english.ts';
+import { chosenFaults } from '../../src/view/live/clicks.ts';
 import type { StepRow } from '../../src/view/live/progress.ts';
 import type { Step } from '../../src/view/live/steps.ts';
 import type { StoryRow } from '../../src/view/live/story-rows.ts';
@@ -62,8 +63,9 @@ export function upcomingFaultText(
   run: RunInfo | null,
 ): string {
   const rules = joinRules(actions);
+  const named = actions[0].isRepair ? actions : chosenFaults(actions);
   return asSentence(
-    clauseText(actions, 'present') ?? (rules === null ? actions[0].text : `the network will ${rules}`),
+    clauseText(named, 'present') ?? (rules === null ? actions[0].text : `the network will ${rules}`),
     run,
   );
 }
@@ -148,9 +150,9 @@ export function rowText({ quoted: { facts } }: StoryRow, run: RunInfo | null): s
   return `${facts.server} wins the election. ${reasons[by]}${passedOverText(others)}`;
 }
 
-/** Whether a takeover's chart gives the same reason in its votes as the row's sentence does. */
+/** Whether a takeover's votes are reason enough. They aren't if a server with a higher ID lost. */
 export function isToldByVotes({ quoted: { facts } }: StoryRow): boolean {
-  return facts.kind === 'winner' && facts.passedOver.every(({ name }) => name === facts.vote?.rival);
+  return facts.kind === 'winner' && facts.passedOver.length === 0;
 }
 
 const PASSED_OVER_REASONS: Readonly<Record<PassedOver['why'], readonly [one: string, several: string]>> = {

@@ -61,7 +61,7 @@ function departureText(
 
   const [s, connections] = servers.length === 1 ? ['s', 'its connection'] : ['', 'their connections'];
   const targets = action?.last.facts.kind === 'fault' ? action.last.facts.actions.flatMap((each) => each.targets) : [];
-  const whom = targets.length === 1 && targets[0] === leader ? 'it' : leader;
+  const whom = targets.length > 0 && targets.every((target) => target === leader) ? 'it' : leader;
 
   const clauses = [
     why === 'leader-lost' ? `lose${s} ${connections} to ${whom}` : `give${s} up on ${whom}`,

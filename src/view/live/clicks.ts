@@ -6,8 +6,8 @@ import type { FaultAction } from './fault-actions.ts';
 export const ONE_CLICK_US = 250_000;
 
 /**
- * Leaves out the repairs. The menus restart or wipe a server by killing it first, so such a kill takes the name of what
- * was chosen.
+ * Returns the actions without the repairs. The menus restart or wipe a server by killing it first, so such a kill takes
+ * the name of what was chosen.
  */
 export function chosenFaults(actions: readonly FaultAction[]): FaultAction[] {
   return actions.flatMap((each, i): FaultAction[] => {
@@ -20,6 +20,14 @@ export function chosenFaults(actions: readonly FaultAction[]): FaultAction[] {
     if (next.verb === 'wipe') return [{ ...each, verb: 'wipe' }];
     return [next.verb === 'start' ? { ...each, verb: 'restart' } : each];
   });
+}
+
+/** Whether an action continues a menu's restart or wipe, whose actions so far are `begun`. */
+export function continuesRestart(begun: readonly [FaultAction, ...FaultAction[]], next: FaultAction): boolean {
+  const [first] = begun;
+  const isUnfinished = first.verb === 'kill' && first.isClick && begun.every(({ isRepair }) => !isRepair);
+  const isSameTarget = begun.every(({ targets }) => targets.join() === next.targets.join());
+  return isUnfinished && isSameTarget && isSameClick(first, next) && (next.verb === 'wipe' || next.verb === 'start');
 }
 
 /** Whether two actions are close enough in time to come from one menu item or script line. */

@@ -175,6 +175,7 @@ export function describeTrigger(ensemble: Ensemble, note: EventNote): StepFacts 
     server: name,
     leader,
     why: note.type === 'left-role' ? note.why : null,
+    isTimeout: note.type === 'left-role' && note.limit !== undefined,
     left: { event, at },
   };
 }

@@ -19,6 +19,7 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, KeyEvent } from '../record/event-log.ts';
 import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { stageViewModel } from '../stage/stage.ts';
+import { continuesRestart, ONE_CLICK_US } from './clicks.ts';
 import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
 import { tellDisconnection, tellGivingUp } from './hang-ups.ts';
@@ -29,8 +30,8 @@ import { addStep, singleStep, type NextStep } from './steps.ts';
 const SILENCING_VERBS: readonly FaultAction['verb'][] = ['kill', 'power-loss', 'pause', 'isolate'];
 
 /**
- * Records the step of the latest event's fault or repair. A line with several targets is one row, and playback pauses
- * for it once.
+ * Records the step of the latest event's fault or repair. A line with several targets is one row, as is a menu's
+ * restart, and playback pauses for it once.
  */
 export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
   const { live } = eventLog;
@@ -44,10 +45,12 @@ export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
   const isStaggeredStart = action.verb === 'start' && actor === 'driver' && ensemble.spec.staggerUs > 0;
   if ((isClientStart || isStaggeredStart) && action.ends.length === 0) return;
 
-  const last = live.steps.findLast((step) => step.at < at || step.facts.kind === 'fault');
-  const earlier = last?.at === at && last.facts.kind === 'fault' ? { sequence: last.sequence, ...last.facts } : null;
+  const last = live.steps.findLast((step) => step.at < at - ONE_CLICK_US || step.facts.kind === 'fault');
+  const earlier = last?.facts.kind === 'fault' ? { sequence: last.sequence, ...last.facts } : null;
+  const isTogether = earlier !== null && last?.at === at;
+  const isSameLine = isTogether && earlier.actions.every(({ verb }) => verb === action.verb);
   const owned = listOutlastingZnodes(eventLog, ensemble, action);
-  if (earlier?.actions[0].verb === action.verb) {
+  if (earlier !== null && (isSameLine || continuesRestart(earlier.actions, action))) {
     const facts = {
       kind: 'fault',
       actions: [...earlier.actions, action],
@@ -57,7 +60,7 @@ export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
     return addStep(live, ensemble, { sequence: earlier.sequence, index: 1, facts, isQuiet: true });
   }
 
-  const isQuiet = earlier !== null || live.isChaosOn || isClientStart || faultEffectOf(action.action) === null;
+  const isQuiet = isTogether || live.isChaosOn || isClientStart || faultEffectOf(action.action) === null;
   const isOnProcess = action.isOnClients && hasPrograms(ensemble);
   const sentence = actor === 'driver' && !isOnProcess ? describeScriptedFault(ensemble) : null;
   const step = singleStep(id, { kind: 'fault', actions: [action], sentence, owned });

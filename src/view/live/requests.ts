@@ -156,6 +156,18 @@ export function latencyOf({ dueAt, end }: RequestRecord, now: number): number {
   return end?.latencyUs ?? now - dueAt;
 }
 
+/**
+ * Returns how long the servers took to answer; 0 if it's unfinished. For a recipe, that's its slowest request, because
+ * between those it waits for other clients, such as a lock's holder.
+ */
+export function serverLatency({ at, turns, end }: RequestRecord): number {
+  if (end === null) return 0;
+  if (turns.length === 0) return end.latencyUs;
+
+  const times = [at, ...turns.map((turn) => turn.at), end.at];
+  return times.reduce((most, from, i) => (i % 2 === 0 ? Math.max(most, (times[i + 1] ?? from) - from) : most), 0);
+}
+
 /** Whether it's a program's measured work, which may wait for other things than ZooKeeper. */
 export function isMeasured({ workload, call }: RequestRecord): boolean {
   return workload !== NO_WORKLOAD && !isWorkloadCall(call);
@@ -175,7 +187,8 @@ const SPREAD = { factor: 3, leastUs: 20_000 } as const;
  */
 export function medianLatency(requests: readonly RequestRecord[]): number | null {
   const sorted = requests
-    .flatMap(({ end }) => (end === null || end.latencyUs === 0 ? [] : end.latencyUs))
+    .map(serverLatency)
+    .filter((latencyUs) => latencyUs > 0)
     .sort((a, b) => a - b);
   return sorted[(sorted.length - 1) >> 1] ?? null;
 }

@@ -84,7 +84,7 @@ export function findLastingExchange({
   if (action === undefined) return null;
 
   const since = rows.filter(({ last }) => last.event > action.first);
-  const isRepair = action.last.facts.kind === 'fault' && action.last.facts.actions[0].isRepair;
+  const isRepair = action.last.facts.kind === 'fault' && action.last.facts.actions.some((each) => each.isRepair);
   const catchUp = isRepair
     ? since.findLast(({ first, last }) => last.sequence.topic === 'sync' && first > action.first)
     : undefined;
@@ -256,12 +256,12 @@ function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {
   );
 }
 
-/** A server's step comes with its first vote, a moment after the event in which it left its role. */
-function isToldBy({ quoted, first }: StoryRow, { event }: ResultCause): boolean {
-  return event === quoted.event || (event === first && quoted.facts.kind === 'trigger');
+/** Whether the row tells the cause. A server's step comes with its first vote, a moment after it left its role. */
+function isToldBy({ quoted }: StoryRow, { event }: ResultCause): boolean {
+  return event === quoted.event || (quoted.facts.kind === 'trigger' && event === quoted.facts.left.event);
 }
 
-/** The narration of a departure also names the timeout. */
+/** Returns what a cause adds to its row. The narration of a departure repeats the row, unless it names a timeout. */
 function reasonOf({ quoted }: StoryRow, { subject, text, reason }: ResultCause): string {
-  return quoted.facts.kind === 'trigger' ? `${subject} ${text}. ${reason}` : reason;
+  return quoted.facts.kind === 'trigger' && quoted.facts.isTimeout ? `${subject} ${text}. ${reason}` : reason;
 }

@@ -16,7 +16,7 @@ import { voteRows } from './vote-rows.ts';
 
 const TURNS: readonly NotedEvent['note']['type'][] = ['election-started', 'quorum-agrees', 'elected'];
 
-export function joinAccount(exchange: Exchange, source: ChartSource): Account {
+export function joinAccount(exchange: Exchange, loops: readonly Row[], source: ChartSource): Account {
   const { eventLog, horizon, names, ensemble } = source;
   const end = findEnd(exchange, source);
   const until = end ?? horizon;
@@ -52,6 +52,7 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const facts = [
     ...quorumRows(exchange, source),
     ...refusals,
+    ...loops,
     ...departureRows(exchange, source),
     ...faultRows(source, exchange.event, until.event, []),
   ].filter(({ event }) => event <= until.event);
@@ -168,7 +169,7 @@ function departureRows(exchange: Exchange, { names }: ChartSource): Row[] {
   );
 
   return groupByKey(departures, ({ at, note }) => `${note.why} ${Math.floor(at / LONG_US)}`).map((group) => {
-    const nodes = group.map(({ node }) => node).sort((a, b) => a - b);
+    const nodes = distinct(group.map(({ node }) => node)).sort((a, b) => a - b);
     return makeRow('fact', group[0], FACT_TEXT.givesUp(nodes.map(names.node), describeLeaveReason(group[0].note)), {
       nodes,
     });

@@ -7,8 +7,9 @@ import { PHASE_WORDS } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { outageSpans } from '../live/outage-parts.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
-import type { ChartSource, Exchange, Moment } from './exchange.ts';
+import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { isSyncHeader } from './handshake-rows.ts';
+import { listTerms } from './retry-loops.ts';
 import { LONG_US, makeRow, type Row } from './rows.ts';
 
 interface PhaseChange {
@@ -18,7 +19,7 @@ interface PhaseChange {
 
 /** Puts a heading above the rows of each phase. The last one lasts until `end`. */
 export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment, source: ChartSource): Row[] {
-  const own = protocolPhases(exchange, end);
+  const own = protocolPhases(exchange, end, source);
   const blocked = exchange.kind === 'takeover' ? blockedSpans(exchange, end, source) : [];
   const times = [...own.map(({ at }) => at), ...blocked.flatMap(({ at, to }) => (to < end.at ? [at, to] : at))].sort(
     (a, b) => a - b,
@@ -72,10 +73,16 @@ function trimWaits(rows: readonly Row[]): Row[] {
   });
 }
 
-function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): PhaseChange[] {
+function protocolPhases(exchange: Exchange, end: Moment, source: ChartSource): PhaseChange[] {
+  const { at: start, notes, messages } = exchange;
   const changes: PhaseChange[] = [{ at: start, phase: 'election' }];
   const entries = [...notes, ...messages.filter(isSyncHeader)].sort((a, b) => a.event - b.event);
   const decided = new Set<number>();
+
+  // After the win that lasted, a learner that starts over holds no new election.
+  const [established] = notesOfType(exchange, 'established');
+  const term = established && listTerms(exchange, source).findLast(({ from }) => from < established.event);
+  const won = term?.from ?? Infinity;
 
   for (const entry of entriesUpTo(entries, end.event)) {
     const { at } = entry;
@@ -87,7 +94,7 @@ function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): 
     } else if (entry.note.type === 'node-down') {
       // An attempt ends with the last server that took part in it.
       if (decided.delete(entry.node) && decided.size === 0) changes.push({ at, phase: 'again' });
-    } else if (entry.note.type === 'election-started' && decided.has(entry.node)) {
+    } else if (entry.note.type === 'election-started' && decided.has(entry.node) && entry.event < won) {
       changes.push({ at, phase: 'again' });
       decided.clear();
     }

@@ -11,6 +11,7 @@ import { joinAccount } from './join-account.ts';
 import { chartLines, cutsAt, type ChartLine } from './lines.ts';
 import { mergeHandshakes, mergeVotes } from './merged-rows.ts';
 import { requestAccount } from './request-account.ts';
+import { foldRetries } from './retry-loops.ts';
 import { distinct, makeRow, type Row, type RowKind } from './rows.ts';
 import { findRowAbove, listSaves, type Save } from './saves.ts';
 
@@ -102,13 +103,13 @@ const ROWS_AROUND = 100;
 /** An exchange stays current while its effects spread. */
 const LINGER_US = 100_000;
 
-/** `unfolded` has the keys of the rows whose parts are listed. */
+/** Returns an exchange's chart. `unfolded` has the keys of the rows whose parts are listed. */
 export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: readonly string[]): SequenceChart {
   const { cursor, horizon } = source;
-  const exchange = exchangeUpTo(whole, horizon.event);
+  const { exchange, rows: loops } = foldRetries(exchangeUpTo(whole, horizon.event), source);
   const { kind, event, at } = exchange;
   const isJoin = kind === 'takeover' || kind === 'rejoin';
-  const account = isJoin ? joinAccount(exchange, source) : requestAccount(exchange, source);
+  const account = isJoin ? joinAccount(exchange, loops, source) : requestAccount(exchange, source);
   const lines = chartLines(account, event, source);
   const isPast =
     account.rows.length > 0 && account.rows.every((row) => cursor.at - (row.messages.at(-1) ?? row).at > LINGER_US);

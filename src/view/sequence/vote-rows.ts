@@ -17,6 +17,8 @@ interface Ballot {
 
 /** Up to this many votes in a row never fold. */
 const UNFOLDED_MAX = 3;
+/** Nor do this many while nothing follows them, because the chart has the room. */
+const UNDECIDED_MAX = 10;
 /** If more servers than this vote for the winner, even their votes fold. */
 const DECISIVE_MAX = 5;
 /** Nobody would read more votes than this, and sorting them would slow playback. */
@@ -41,13 +43,13 @@ export function voteRows(
   const quorums = notesOfType(exchange, 'quorum-agrees');
 
   return stretches.flatMap((ballots) => {
-    if (ballots.length <= UNFOLDED_MAX && ballots.filter(({ isRepeat }) => isRepeat).length < 2) {
-      return ballots.map(({ row }) => row);
-    }
+    const next = sorted[countUpToEvent(sorted, ballots[0].row.event)];
+    const isUndecided = exchange.kind === 'takeover' && next === undefined;
+    const hasRoom = ballots.length <= (isUndecided ? UNDECIDED_MAX : UNFOLDED_MAX);
+    if (hasRoom && ballots.filter(({ isRepeat }) => isRepeat).length < 2) return ballots.map(({ row }) => row);
 
-    const quorum = sorted[countUpToEvent(sorted, ballots[0].row.event)];
     const winner =
-      quorum?.kind === 'quorum' ? quorums.findLast(({ event }) => event <= quorum.event)?.note.vote.leader : undefined;
+      next?.kind === 'quorum' ? quorums.findLast(({ event }) => event <= next.event)?.note.vote.leader : undefined;
     const decisive = ballots.filter(({ vote, isRepeat }) => !isRepeat && vote.leader === winner);
     if (decisive.length > DECISIVE_MAX) return foldBallots(ballots, exchange, source);
 
