@@ -3,9 +3,10 @@
 import { assert } from '../base/assert.ts';
 import { joinFirstFew } from '../base/english.ts';
 import { describeLeaveReason } from '../text/narration/left-role.ts';
-import { timeSpanText } from '../text/time.ts';
+import { tenthsText, timeSpanText } from '../text/time.ts';
 import type { Wait } from './live/countdowns.ts';
 import type { FailingServer, Holdup } from './live/holdup.ts';
+import type { StuckServer } from './live/stuck-server.ts';
 
 const VERBS = {
   present: { one: 'is', many: 'are', hasNot: "hasn't", would: 'will', keep: 'keep' },
@@ -21,12 +22,24 @@ const QUORUM_TASKS = {
   'quorum-sync': 'synchronize',
 } as const;
 
-/** Returns a clause. Failing attempts come first, because they outlast any one wait. */
-export function describeHoldup({ wait, failing }: Pick<Holdup, 'wait' | 'failing'>, tense: Tense): string {
+/**
+ * Returns a clause, in the present tense if it's told at a certain time. Failing attempts come first, because they
+ * outlast any one wait.
+ */
+export function describeHoldup({ wait, failing, stuck }: Omit<Holdup, 'since'>, now?: number): string {
+  const tense = now === undefined ? 'past' : 'present';
   if (failing !== null) return describeFailures(failing, tense);
+  if (stuck !== null) return describeStuckServer(stuck, tense);
 
-  assert(wait !== null, 'a holdup has neither a wait nor a failing server');
-  return describeWait(wait, tense);
+  assert(wait !== null, 'a holdup has no facts');
+  return describeWait(wait, tense, now);
+}
+
+export function describeStuckServer({ name, stalledThread }: StuckServer, tense: Tense): string {
+  const { one } = VERBS[tense];
+  const trouble =
+    stalledThread === null ? `which ${one} waiting for its slow disk` : `whose ${stalledThread} ${one} stalled`;
+  return `the election ${one} waiting for ${name}, ${trouble}`;
 }
 
 function describeFailures({ name, note }: FailingServer, tense: Tense): string {
@@ -35,7 +48,7 @@ function describeFailures({ name, note }: FailingServer, tense: Tense): string {
   return `the attempts to form a quorum ${keep} failing, with ${name} ${deed} because ${describeLeaveReason(note)}`;
 }
 
-function describeWait({ timer, names, peer, lengthUs }: Wait, tense: Tense): string {
+function describeWait({ timer, names, peer, endsAt, lengthUs }: Wait, tense: Tense, now?: number): string {
   const who = joinFirstFew(names);
   const length = timeSpanText(lengthUs);
   const { one, many, hasNot, would } = VERBS[tense];
@@ -45,7 +58,11 @@ function describeWait({ timer, names, peer, lengthUs }: Wait, tense: Tense): str
     case 'vote':
     case 'vote-connect': {
       const deed = timer === 'vote' ? 'send it again' : 'try to connect again';
-      return `${peer} ${hasNot} heard ${who}'s vote, and ${who} ${would} ${deed} only after ${length} without any vote arriving`;
+      const when =
+        now === undefined
+          ? `only after ${length} without any vote arriving`
+          : `in ${tenthsText(endsAt - now)}, unless a vote arrives first`;
+      return `${peer} ${hasNot} heard ${who}'s vote, and ${who} ${would} ${deed} ${when}`;
     }
     case 'quorum-connect':
     case 'quorum-epoch':

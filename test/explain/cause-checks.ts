@@ -129,16 +129,17 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
       : how === 'paused'
         ? run.server(leader).paused
         : run.server(leader).power === (how === 'removed' ? 'off' : how)),
-  'failed-terms': ({ server, times }, run) => {
+  'failed-terms': ({ server, times, hasWonAgain }, run) => {
     const since = run.find('established').at(-1)?.event ?? 0;
     const wins = run.find('elected', server).filter(({ event, note }) => event > since && `s${note.leader}` === server);
     return (
-      wins.length >= times &&
+      wins.length >= times + Number(hasWonAgain) &&
       run.find('left-role', server).filter(({ event }) => event > wins[0]!.event).length >= times
     );
   },
-  'held-up': ({ wait, failing }, run) => {
-    if (failing !== null) return run.find('left-role', failing.name).length >= 2;
+  'held-up': ({ wait, failing, stuck }, run) => {
+    if (failing !== null) return run.find('left-role', failing.name).length >= 1 && run.find('left-role').length >= 2;
+    if (stuck !== null) return run.isRunning(stuck.name) && acted(run, stuck.stalledThread === null ? 'disk' : 'stall');
     return wait!.names.every((name) => run.isRunning(name) && isInContact(run, name));
   },
   forming: ({ server }, run) => leaders(run).includes(server) && !run.server(server).serving,

@@ -142,7 +142,7 @@ export const ROWS_BY_KIND: readonly Row[] = [
     'a synchronization that never ends',
     'hardware: {data: 3GB}\nclients: [a]',
     'until: all serving, a: create /a, stop: s1, wipe: s1, kill: leader, start: s1, {until: new leader, within: 50s}',
-    'won 2 elections, but had stepped down each time',
+    'won 3 elections, but had stepped down twice',
   ],
   [
     'a slow synchronization',

@@ -29,6 +29,16 @@ test('a server that rejoins a working quorum counts down to initLimit too', () =
   expect(examineStall(plan).outcomes).toEqual(['joining fired']);
 });
 
+test.for([
+  [{ stall: { server: 's2', thread: 'QuorumPeer' } }, 'The election is waiting for s2, whose QuorumPeer is stalled.'],
+  [{ stall: { server: 's1', thread: 'WorkerReceiver' } }, 'waiting for s1, whose WorkerReceiver is stalled.'],
+  [{ disk: { server: 's1', slow: 100_000 } }, 'The election is waiting for s1, which is waiting for its slow disk.'],
+] as const)('with %j, the caption names the server that no timer will free', ([fault, sentence]) => {
+  const { captions } = examineStall(planOf([2, fault], [3, { kill: 's3' }], [20, { alice: 'get /a' }]));
+  expect(captions.at(-1)).toContain(sentence);
+  expect(captions.filter((caption) => caption.includes('send it again'))).toEqual([]);
+});
+
 test('a minority that looks for a leader has no countdown', () => {
   const { outcomes } = examineStall({
     ...planOf([2, { pause: 's1' }], [3, { kill: ['s3', 's4', 's5'] }], [9, { resume: 's1' }]),

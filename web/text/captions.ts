@@ -1,8 +1,9 @@
 /** The sentence above the timeline. Each one is a claim about the run, so it's built only from the view model's facts. */
-import { joinWithAnd, pluralize } from '../../src/base/english.ts';
+import { capitalize, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
+import { describeStuckServer } from '../../src/view/holdup-text.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
 import type { Backoff } from '../../src/view/live/backoff.ts';
 import type { Wait } from '../../src/view/live/countdowns.ts';
@@ -212,8 +213,12 @@ function workingText({ leader, servers, absent }: Extract<Condition, { readonly 
   return `${leader} leads, but ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`;
 }
 
-function holdupText({ wait, failing }: Holdup, time: number): string {
-  const sentences = [failing && 'The attempts to form a quorum keep failing.', wait && countdownText(wait, time)];
+function holdupText({ wait, failing, stuck }: Holdup, time: number): string {
+  const sentences = [
+    failing && 'The attempts to form a quorum keep failing.',
+    stuck && `${capitalize(describeStuckServer(stuck, 'present'))}.`,
+    wait && countdownText(wait, time),
+  ];
   return sentences.filter((sentence) => sentence !== null).join(' ');
 }
 

@@ -253,7 +253,7 @@ export function listRemarks(result: FaultResult): string[] {
 }
 
 function holdupRemark(holdup: LastingHoldup): string {
-  const clause = describeHoldup(holdup, 'past').replaceAll("'", '’');
+  const clause = describeHoldup(holdup).replaceAll("'", '’');
   return `At ${shortTimeText(holdup.at)}, ${clause}.`;
 }
 

@@ -97,7 +97,10 @@ export function joinDeeds(deeds: readonly Deed[]): string {
     const subjects = new Set(deeds.flatMap((deed) => (deed.text === text ? deed.subjects : [])));
     return subjects.size === 0 ? text : `${joinFirstFew([...subjects])} ${text}`;
   });
-  return joinFirstFew(clauses);
+
+  // Without the comma, "to s1 and s3 had been killed" could be read as one list.
+  const mayEndWithName = clauses.length === 2 && deeds[0]?.subjects.length === 0;
+  return mayEndWithName ? clauses.join(', and ') : joinFirstFew(clauses);
 }
 
 /** Returns the events of the faults that are still in effect, or whose packet is still late or will never arrive. */

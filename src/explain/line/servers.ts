@@ -177,7 +177,9 @@ function explainFailedTerms(scene: Scene): Cause | null {
 
   const { why } = last.note;
   const times = terms.length - 1 - terms.findLastIndex(({ node, note }) => node !== last.node || note.why !== why);
-  return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason: describeLeaving(last.note) });
+  const hasWonAgain = serverView(scene.ensemble, last.node).state === 'LEADING';
+  const reason = describeLeaving(last.note);
+  return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason, hasWonAgain });
 }
 
 function lastFaultChange({ evidence }: Scene): number {

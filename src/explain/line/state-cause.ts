@@ -43,6 +43,9 @@ export function stateCause(findings: LineFindings, replays: LineReplays): string
   const last = chain.at(-1);
   if (text === null || last === undefined) return faults;
 
+  // A holdup has two clauses of its own.
+  if (last.kind === 'held-up') return `${faults}; ${text}`;
+
   // A replay shows that the line needed the faults, but not that the cause did, so only a symptom gets them as a reason.
   if (!isSymptom(last)) return `${faults}, and ${text}`;
 

@@ -8,16 +8,19 @@ import { findWorkingQuorum, listServersInContact } from '../../ensemble/health.t
 import { nextTime } from '../../kernel/run.ts';
 import type { CauseEvidence } from '../causes/evidence.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { findFirstWait, serverCountdowns, type CountdownKind, type Wait } from './countdowns.ts';
+import { findFirstWait, isForVote, serverCountdowns, type CountdownKind, type Wait } from './countdowns.ts';
 import type { Departure } from './loops.ts';
+import { findStuckServer, type StuckServer } from './stuck-server.ts';
 
 /** A server that has taken a role more than once without a leader coming of it, and how its last attempt ended. */
 export type FailingServer = Pick<Departure, 'name' | 'note'>;
 
-/** It has a wait, a failing server, or both. A wait says what its timer will do, and not that the outage ends then. */
+/** At least one of its facts is set. A wait says what its timer will do, and not that the outage ends then. */
 export interface Holdup {
   readonly wait: Wait | null;
   readonly failing: FailingServer | null;
+  /** Set only if there's no timer to wait for. */
+  readonly stuck: StuckServer | null;
   /** Virtual time of the last fault, repair, or change of role. */
   readonly since: number;
 }
@@ -46,6 +49,8 @@ const PRIORITY: readonly CountdownKind[] = [
   'vote-connect',
 ];
 
+/** A slow disk that answers within this time holds nobody up. */
+const STUCK_US = 1_000_000;
 const LASTING_US = 2_000_000;
 const SAMPLE_US = 1_000_000;
 
@@ -57,10 +62,17 @@ export function findHoldup(ensemble: Ensemble, evidence: Evidence, time: number)
   const servers = listServersInContact(ensemble);
   if (servers.length === 0) return null;
 
-  const countdowns = serverCountdowns(ensemble, time).filter(({ node }) => servers.some((each) => each.node === node));
-  const wait = findFirstWait(countdowns, PRIORITY);
   const { failing, since } = reviewAttempts(evidence, servers, ensemble.world.events);
-  return wait === null && failing === null ? null : { wait, failing, since };
+  const stuck = time - since >= STUCK_US ? findStuckServer(ensemble, servers) : null;
+
+  // Another vote can't help while a server that the quorum needs is stuck.
+  const countdowns = serverCountdowns(ensemble, time)
+    .filter(({ node }) => servers.some((each) => each.node === node))
+    .filter((countdown) => stuck === null || !isForVote(countdown));
+  const wait = findFirstWait(countdowns, PRIORITY);
+  if (wait !== null) return { wait, failing, stuck: null, since };
+
+  return failing === null && stuck === null ? null : { wait, failing, stuck, since };
 }
 
 /** Returns whether a wait is for syncLimit, which every story already tells when it runs out. */
@@ -87,8 +99,14 @@ export function recordHoldup(holdups: LastingHoldup[], ensemble: Ensemble, evide
 
   const after = findLastTurn(evidence, world.events);
   const last = holdups.at(-1);
-  const isTold = last?.after === after && (last.failing !== null || failing === null);
+  const isTold = last?.after === after && gravityOf(last) >= gravityOf(holdup);
   if (!isTold) holdups.push({ ...holdup, event: world.events, at, after });
+}
+
+/** Returns a rank. Within one outage, only a holdup of a higher rank is news. */
+function gravityOf({ failing, stuck }: Holdup): number {
+  if (failing !== null) return 2;
+  return stuck === null ? 0 : 1;
 }
 
 function findLastFaultChange({ faultSnapshots }: Evidence, id: number): { event: number; at: number } {
@@ -113,6 +131,7 @@ function reviewAttempts(
   const change = findLastFaultChange(evidence, id);
   const departures = new Map<number, Departure['note'][]>();
   let since = change.at;
+  let stepDown: FailingServer | null = null;
 
   for (let i = countUpToEvent(evidence.entries, id) - 1; i >= 0; i--) {
     const entry = evidence.entries[i];
@@ -128,8 +147,14 @@ function reviewAttempts(
       since = Math.max(since, entry.at);
       const later = departures.get(server.node) ?? [];
       const [last, before] = later;
-      if (note.type === 'left-role') departures.set(server.node, [...later, note]);
-      else if (last !== undefined && before !== undefined) return { failing: { name: server.name, note: last }, since };
+      if (note.type === 'left-role') {
+        departures.set(server.node, [...later, note]);
+        if (note.role === 'LEADING') stepDown ??= { name: server.name, note };
+      } else if (last !== undefined && before !== undefined) {
+        // A follower loses its connection whenever its leader steps down, so the leader's reason says more.
+        const own = { name: server.name, note: last };
+        return { failing: last.why === 'leader-lost' ? (stepDown ?? own) : own, since };
+      }
     }
   }
 

@@ -25,7 +25,7 @@ export function withHoldups(narration: Narration, run: Run, evidence: CauseEvide
 
     told += 1;
     const { event, at } = holdup;
-    return [{ event, at, subject: '', note: null, text: describeHoldup(holdup, 'present'), reasons: [] }];
+    return [{ event, at, subject: '', note: null, text: describeHoldup(holdup, at), reasons: [] }];
   };
 
   const next = (ensemble: Ensemble): NarratedLine[] => {

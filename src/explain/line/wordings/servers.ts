@@ -74,9 +74,16 @@ export const SERVER_WORDINGS = {
     }[f.how];
     return `the leader, ${f.leader}, ${how}, and ${f.follower} hadn't timed out waiting for it${yet} (syncLimit is ${timeSpanText(f.syncLimitUs)})`;
   },
-  'failed-terms': (f: { server: string; times: number; reason: string }) =>
-    `${f.server} had won ${f.times === 1 ? 'an election' : pluralize(f.times, 'election')}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`,
-  'held-up': (f: Pick<Holdup, 'wait' | 'failing'>) => describeHoldup(f, 'past'),
+  'failed-terms': (f: { server: string; times: number; reason: string; hasWonAgain: boolean }) => {
+    if (f.hasWonAgain) {
+      const often = ['once', 'twice'][f.times - 1] ?? `${f.times} times`;
+      return `${f.server} had won ${f.times + 1} elections, but had stepped down ${often} because ${f.reason}`;
+    }
+
+    const wins = f.times === 1 ? 'an election' : pluralize(f.times, 'election');
+    return `${f.server} had won ${wins}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`;
+  },
+  'held-up': (f: Omit<Holdup, 'since'>) => describeHoldup(f),
   forming: (f: { server: string }, { yet }: Context) =>
     `${f.server} had won the election, but hadn't synchronized a quorum${yet}`,
   // An election that never ends has another cause.
