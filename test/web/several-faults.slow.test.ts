@@ -11,6 +11,7 @@ import { isToldByVotes, rowText } from '../../web/text/story.ts';
 import { uncommittedText, znodeCaption } from '../../web/text/znodes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { findLatestStep } from '../../web/worker/live/steps.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
@@ -18,7 +19,7 @@ import { repeats } from '../support/sample.ts';
 import { describePlan, planFaults, playPlan } from './generated-faults.ts';
 import { openLive, playTo } from './live-run.ts';
 import { openGroup, playMenuSequence, takeLocks, wait } from './menu-sequences.ts';
-import { eventOf, NOTHING, treeOf } from './moment.ts';
+import { eventOf, NOTHING, scenarioText, treeOf } from './moment.ts';
 import { listClaims, storyEntries } from './story-claims.ts';
 import { resultCauses } from './why.ts';
 
@@ -171,4 +172,16 @@ test.for([
     entry.kind === 'row' && !entry.row.isSetup && entry.row.quoted.facts.kind === 'trigger' ? entry.reason : [],
   );
   expect(reasons).toEqual([expect.stringMatching(reason)]);
+});
+
+test('a full disk’s takeover has one quorum of votes, and one row for the loop', () => {
+  const session = openSession({ text: scenarioText('basics/live-group'), file: 'group.yaml' });
+  playTo(playTo(session, 0.4, { disk: { server: 's3', full: 'true' } }), 1.7);
+  const { steps } = activeBranch(session).eventLog.live;
+
+  const { rows } = chartAtCursor(session, {
+    step: steps.findLast(({ facts }) => facts.kind === 'winner')!.event,
+  }).chart!;
+  const told = rows.filter(({ kind }) => ['phase', 'quorum', 'fact'].includes(kind)).map(({ name }) => name);
+  expect(told.join(', ')).toBe('Election, Quorum, Discovery, s3 keeps retrying, Quorum, Sync, Quorum');
 });

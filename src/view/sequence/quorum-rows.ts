@@ -46,7 +46,9 @@ function voteQuorumRows(exchange: Exchange, source: ChartSource): Row[] {
     );
     const complete = findCompletion(exchange, first, elected, source);
     if (elected === undefined) {
-      return group === agreed.at(-1) && complete !== undefined ? makeRow('quorum', complete, words) : [];
+      // A server can still count a quorum after the others have found a better vote.
+      const isOverturned = group !== agreed.at(-1) || elections.some(({ note }) => note.round === vote.electionEpoch);
+      return !isOverturned && complete !== undefined ? makeRow('quorum', complete, words) : [];
     }
 
     const waiting = group.filter(({ event }) => event <= elected.event);
