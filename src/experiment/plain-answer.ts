@@ -10,6 +10,8 @@ import { describeSpreadBasis, type Spread, type Summary } from './summary.ts';
 
 /** More figures than this don't make a headline, so it then has only the lowest and the highest. */
 const FIGURES_MAX = 4;
+/** A run that's this many times the median makes the median alone misleading. */
+const OUTLIER_FACTOR = 10;
 
 /**
  * Returns the medians for the values of the variable that the question is about; empty if the question has no such
@@ -31,14 +33,14 @@ export function answerPlainly(summary: Summary, name: string): Sentence {
   );
   if (compared.length !== experiment.variables[asked]?.values.length) return [];
 
-  const figures = [...new Set(compared.map(figureText))];
+  const figures = [...new Set(compared.map(medianText))];
   const told = figures.length > FIGURES_MAX ? figures.filter((_, i) => i === 0 || i === figures.length - 1) : figures;
-  const inOrder = compared.filter((each) => told.includes(figureText(each))).sort((a, b) => a.setting - b.setting);
-  const clauses = [...new Set(inOrder.map(figureText))].map((figure): Sentence => {
-    const tied = inOrder.filter((each) => figureText(each) === figure);
+  const inOrder = compared.filter((each) => told.includes(medianText(each))).sort((a, b) => a.setting - b.setting);
+  const clauses = [...new Set(inOrder.map(medianText))].map((figure): Sentence => {
+    const tied = inOrder.filter((each) => medianText(each) === figure);
     const choices = tied.map(({ setting }) => settingAt(experiment, setting).values[asked] ?? '');
     const basis = describeSpreadBasis({ figures: tied.flatMap((each) => each.figures) });
-    return [emphasize(figure), withNotes(` ${terms.circumstance(choices)}`, [basis], '; ')];
+    return [emphasize(figure), withNotes(` ${terms.circumstance(choices)}`, [describeOutlier(tied), basis], '; ')];
   });
 
   const fixed = experiment.variables.flatMap((variable, i) =>
@@ -52,7 +54,18 @@ export function answerPlainly(summary: Summary, name: string): Sentence {
   ];
 }
 
-function figureText({ median: { measured } }: Spread): string {
+/** Returns a note that the median is only typical, if a run was far above it; '' otherwise. */
+function describeOutlier(spreads: readonly Spread[]): string {
+  const valueOf = ({ measured }: Spread['median']): number => measured.value ?? measured.atLeast ?? 0;
+  const [worst] = spreads
+    .filter(({ median, highest }) => valueOf(median) > 0 && valueOf(highest) >= OUTLIER_FACTOR * valueOf(median))
+    .toSorted((a, b) => valueOf(b.highest) - valueOf(a.highest));
+  return worst === undefined ? '' : `typically, but ${figureText(worst.highest)} at worst`;
+}
+
+const medianText = ({ median }: Spread): string => figureText(median);
+
+function figureText({ measured }: Spread['median']): string {
   const { kind, value, atLeast } = measured;
   const isUnfinished = kind === 'wait' && value === null && atLeast !== undefined;
   return isUnfinished ? `more than ${timeSpanText(atLeast)}` : formatMeasurement(measured);

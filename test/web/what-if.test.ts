@@ -54,6 +54,7 @@ test('every built-in question is answered in its own terms, unless a run failed'
     /^Writes stop for 1\.\d s after a kill, and 1\d\.\d s after a pause.* \(tick set to 2s\)\.$/,
   );
 
+  expect(headlineOf('three-sites')).toMatch(/ ms if europe is lost \(typically, but \d+\.\d s at worst/);
   expect(headlineOf('large-snapshot')).toMatch(/^The recovery takes more than 600 s with an initLimit of 10/);
   expect(headlineOf('failover', { unmet: ['quick'] })).toBe('The expectation "quick" failed in every run.');
 });
