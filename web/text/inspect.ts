@@ -50,9 +50,11 @@ export const ZNODE_CARD_TEXT = {
   showAll: 'Show the whole value',
   showLess: 'Show less',
   stat: 'Stat',
-  edits: { set: 'Set', create: 'Add a child', delete: 'Delete' },
+  edits: { set: 'Set', watch: 'Watch', create: 'Add a child', delete: 'Delete' },
   noClient: 'To edit znodes, add a client to the scenario.',
   remarks: {
+    dataWatch: 'A watch fires once, when this znode changes or is deleted.',
+    childWatch: 'A watch fires once, when a child is added or deleted.',
     base64: 'The prompt can’t express this value as text, so it’s in base64. To type text instead, remove -b.',
     nullData: '-n keeps the data null. To set a value, remove it and type the value after the path.',
     tooLong: 'This value is too long for the prompt. Type a new one to replace it.',

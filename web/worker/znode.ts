@@ -1,4 +1,4 @@
-/** Answers the queries about one znode: its details, the moment of a write, and the commands that edit it. */
+/** Answers the queries about one znode: its details, the moment of a write, and the commands that edit or watch it. */
 import { base64OfBytes } from '../../src/base/base64.ts';
 import { utf8OfBytes } from '../../src/base/bytes.ts';
 import type { Zxid } from '../../src/base/zxid.ts';
@@ -18,12 +18,21 @@ import type { Znode } from '../../src/zookeeper/server/tree/znode.ts';
 import { eventAt } from './frame.ts';
 import { activeBranch, cursorEvent, type Session } from './session.ts';
 
-export type ZnodeEdit = 'set' | 'create' | 'delete';
+export type ZnodeEdit = 'set' | 'watch' | 'create' | 'delete';
 
 export interface EditCommand {
   /** Null if the prompt can't express the edit. */
   readonly text: string | null;
-  readonly remark: 'base64' | 'nullData' | 'tooLong' | 'inexpressible' | 'missing' | 'subtree' | null;
+  readonly remark:
+    | 'dataWatch'
+    | 'childWatch'
+    | 'base64'
+    | 'nullData'
+    | 'tooLong'
+    | 'inexpressible'
+    | 'missing'
+    | 'subtree'
+    | null;
 }
 
 export interface FindRequest {
@@ -76,6 +85,8 @@ export function writeEditCommand(session: Session, path: string, edit: ZnodeEdit
   const word = quoteWord(path);
   const setNull = `set -n ${word}`;
   if (!setsExactly(ensemble, setNull, path, null)) return { text: null, remark: 'inexpressible' };
+  if (edit === 'watch' && znode.children.length > 0) return { text: `ls -w ${word}`, remark: 'childWatch' };
+  if (edit === 'watch') return { text: `get -w ${word}`, remark: 'dataWatch' };
   if (edit === 'create') return { text: `create ${quoteWord(childPath(path, ''))}`, remark: null };
   if (edit === 'delete' && znode.children.length > 0) return { text: `deleteall ${word}`, remark: 'subtree' };
   if (edit === 'delete') return { text: `delete ${word}`, remark: null };
@@ -90,7 +101,7 @@ export function writeEditCommand(session: Session, path: string, edit: ZnodeEdit
     : { text: `set ${word} `, remark: 'tooLong' };
 }
 
-/** Reads the command as the prompt would, where `$name` may stand for a path. */
+/** Returns whether the command sets exactly this data. It's read as at the prompt, where `$name` may stand for a path. */
 function setsExactly(ensemble: Ensemble, command: string, path: string, data: Znode['data']): boolean {
   const [client] = ensemble.clients;
   if (client === undefined) return false;

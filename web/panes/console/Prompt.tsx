@@ -49,7 +49,7 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const completed = completion === null ? text : completedText(text, completion);
     if (asksForHistory(event)) void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
-    else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) void submit(name);
+    else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) void submitPrompt(name);
     else if (event.key === 'Tab' && !event.shiftKey && completed !== text) writeCommand(completed);
     else if (asksForUndo(event)) (event.shiftKey ? redo : undo)();
     else return;
@@ -195,7 +195,8 @@ async function recallHistory(node: number, step: number): Promise<void> {
   promptStore.set({ back, error: '', text: back === 0 ? '' : (past.at(-back)?.lines.join(' ') ?? '') });
 }
 
-async function submit(client: string): Promise<void> {
+/** Sends what the prompt holds, as Enter does. */
+export async function submitPrompt(client: string): Promise<void> {
   const before = getState();
   const text = promptStore.get().text.trim();
   // A lesson has its own way forward.

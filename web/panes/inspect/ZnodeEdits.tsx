@@ -1,4 +1,4 @@
-/** Set, Add a child, and Delete. They only fill in the prompt, so an edit is an ordinary request. */
+/** Set, Watch, Add a child, and Delete. They go through the prompt, so each is an ordinary request. */
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ZnodeState } from '../../../src/view/znodes/znode-facts.ts';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -8,10 +8,12 @@ import { getState, useStore } from '../../store/store.ts';
 import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';
 import type { EditCommand, ZnodeEdit } from '../../worker/znode.ts';
 import { writeCommand } from '../console/commands.ts';
-import { ConsolePrompt } from '../console/Prompt.tsx';
+import { ConsolePrompt, submitPrompt } from '../console/Prompt.tsx';
 
 export interface StartedEdit extends EditCommand {
   readonly event: number;
+  /** A watch changes nothing, and has nothing to fill in, so it's sent at once. */
+  readonly isSent: boolean;
 }
 
 interface Props {
@@ -22,21 +24,26 @@ interface Props {
 }
 
 export function EditButtons({ path, state, onStart }: Props): ReactElement {
-  const hasClient = useStore(({ run, consoleNode }) => run?.nodes.some(({ node }) => node === consoleNode) === true);
-  if (!hasClient) return <p className="muted">{TEXT.noClient}</p>;
+  const client = useStore(({ run, consoleNode }) => run?.nodes.find(({ node }) => node === consoleNode)?.name);
+  if (client === undefined) return <p className="muted">{TEXT.noClient}</p>;
 
   const start = async (edit: ZnodeEdit): Promise<void> => {
     const command = await sendQuery('znodeEdit', { path, edit });
     if (command === undefined) return;
-    if (command.text !== null) writeCommand(command.text);
-    onStart({ ...command, event: getState().cursor.event });
+
+    const isSent = edit === 'watch';
+    onStart({ ...command, event: getState().cursor.event, isSent });
+    if (command.text === null) return;
+
+    writeCommand(command.text);
+    if (isSent) await submitPrompt(client);
   };
 
   // An ephemeral znode can't have children.
-  const isPossible = { set: true, create: state?.owner === null, delete: path !== '/' };
+  const isPossible = { set: true, watch: true, create: state?.owner === null, delete: path !== '/' };
   return (
     <div className="znode-card-edits">
-      {(['set', 'create', 'delete'] as const).map((edit) => (
+      {(['set', 'watch', 'create', 'delete'] as const).map((edit) => (
         <Button key={edit} isDisabled={state === undefined || !isPossible[edit]} onPress={() => void start(edit)}>
           {TEXT.edits[edit]}
         </Button>
@@ -48,6 +55,8 @@ export function EditButtons({ path, state, onStart }: Props): ReactElement {
 export function EditPrompt({ edit }: { readonly edit: StartedEdit }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
+    if (edit.isSent) return;
+
     const field = box.current?.querySelector<HTMLTextAreaElement>('.zk-input');
     // What the user types belongs inside a closing quote.
     const caret = edit.text?.replace(/['"]$/, '').length ?? 0;
@@ -60,10 +69,11 @@ export function EditPrompt({ edit }: { readonly edit: StartedEdit }): ReactEleme
   const reply = entries?.findLast(
     ({ kind, event }) => (kind === 'failed' || kind === 'answered') && event > edit.event,
   );
+  const isRemarkCurrent = reply === undefined || (edit.isSent && reply.kind === 'answered');
   return (
     <div className="znode-card-prompt" ref={box}>
       <output>
-        {reply === undefined && edit.remark !== null && TEXT.remarks[edit.remark]}
+        {isRemarkCurrent && edit.remark !== null && TEXT.remarks[edit.remark]}
         {reply?.kind === 'failed' && <span className="error">{reply.lines.join(' ')}</span>}
       </output>
       {edit.text !== null && <ConsolePrompt canChooseClient />}
