@@ -64,10 +64,13 @@ export function ZnodeRow(props: Props): ReactElement {
   const shown =
     facts.versions.find(({ nodes }) => mark?.nodes.some((node) => nodes.includes(node)))?.state ?? version?.state;
   const caption = captionOf(row, props, props.captionRoom);
-  const hasData = !isInner && lines === 1 && !!shown && words.excerptText(shown) !== '';
+  const value = lines === 1 && !!shown && words.excerptText(shown) !== '' && <Excerpt state={shown} />;
+  const hasData = !isInner && value !== false;
   const holders = facts.versions.length > 1 && lines === 1 && version !== undefined && (
     <ServersWithVersion servers={tree.servers} versions={facts.versions} version={version} />
   );
+  // An open znode has one line below its dot. In a large tree, the next name may need that room.
+  const belowDot = isInner && mark === undefined && (holders || (tree.isSmall && value));
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- the tree handles the keys
     <div
@@ -98,7 +101,7 @@ export function ZnodeRow(props: Props): ReactElement {
           {folded === 0 && (
             <b translate="no">{props.matches.includes(key) ? markMatch(props.name, props.find) : props.name}</b>
           )}{' '}
-          {hasData && <Excerpt state={shown} />}{' '}
+          {hasData && value}{' '}
           <HiddenZnodes
             row={row}
             tree={tree}
@@ -108,7 +111,7 @@ export function ZnodeRow(props: Props): ReactElement {
         </span>{' '}
         <small>
           {isInner && <Watchers names={facts.watchers} />}
-          {(isInner && mark === undefined && holders) || (caption !== '' && <span>{caption}</span>)}
+          {belowDot || (caption !== '' && <span>{caption}</span>)}
         </small>
       </span>
       {!isInner && holders}

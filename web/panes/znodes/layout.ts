@@ -72,11 +72,17 @@ function badgesWidth({ facts: { versions }, lines }: TreeRow): number {
   return lines === 1 && versions.length > 1 ? 16 * Math.min(6, versions.flatMap(({ nodes }) => nodes).length) : 0;
 }
 
-/** The width of what follows a name: the start of the data, a count of children, watchers, and the servers' badges. */
+function hasData({ facts: { versions } }: TreeRow): boolean {
+  return versions.some(({ state }) => state?.excerpt?.some(({ text }) => text !== ''));
+}
+
+/**
+ * Returns the width of what follows a name: the start of the data, a count of children, watchers, and the servers'
+ * badges.
+ */
 function extrasWidth(row: TreeRow): number {
   const { facts, children, isOpen, lines, skipped } = row;
-  const inline = lines > 1 ? [] : facts.versions;
-  const data = inline.some(({ state }) => state?.excerpt?.some(({ text }) => text !== '')) ? 60 : 0;
+  const data = lines === 1 && hasData(row) ? 60 : 0;
   return (
     ROW_PADDING +
     (skipped === null ? 0 : 28) +
@@ -155,7 +161,9 @@ function placeAsTree(
       : width - xOf(row.depth, stretch) - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
 
   const needsSecondLine = (row: TreeRow): boolean =>
-    row.isOpen ? captionOf(row) !== '' || row.facts.watchers.length > 0 : !fitsBesideName(captionOf(row), roomOf(row));
+    row.isOpen
+      ? captionOf(row) !== '' || row.facts.watchers.length > 0 || hasData(row)
+      : !fitsBesideName(captionOf(row), roomOf(row));
   const { ys, needed, wrapped } = isSmall
     ? stackSmallTree(rows, height, new Set(rows.filter(needsSecondLine)))
     : stackLargeTree(rows);
