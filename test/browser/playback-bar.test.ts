@@ -27,7 +27,7 @@ suite('browser', findChromium(), (chromium) => {
     }
 
     expect(await strip.getByText(/^s\d leads/).count()).toBe(2);
-    expect(await pictureHeight(page)).toBeGreaterThan(460);
+    expect(await pictureHeight(page)).toBeGreaterThan(430);
     for (const name of [/^Speed/, 'Seed 1', '3 servers']) expect(await button(page, name).isVisible()).toBe(true);
     expect(await accessibilityViolations(page)).toEqual([]);
 

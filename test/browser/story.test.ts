@@ -110,7 +110,7 @@ suite('browser', findChromium(), (chromium) => {
     await currentSentence(page).getByText('operator2 has no connection').waitFor();
     await page.locator('.timeline-clock', { hasText: /step \d+ of \d+/ }).waitFor();
     await openPanel(page, 'Inspect');
-    await page.locator('.pane-side > .timeline-caption', { hasText: 'operator2 has no connection' }).waitFor();
+    await page.locator('.timeline-caption', { hasText: 'operator2 has no connection' }).waitFor();
     await openPanel(page, 'Story');
 
     await end.click();
@@ -239,6 +239,44 @@ suite('browser', findChromium(), (chromium) => {
     await page.setViewportSize({ width: 1366, height: 520 });
     await expect.poll(told).toMatch(/^s6 wins the election\.[^›]*No write was possible/);
     expect(await page.locator('.story-open .sequence-names').isVisible()).toBe(false);
+  });
+
+  test('after a takeover, the caption says who leads, and the steps below the chart are a click away', async () => {
+    const page = await openAt(882, 'basics/live-group', LAPTOP);
+    await page
+      .getByRole('treeitem', { name: /^online/ })
+      .locator('b')
+      .click();
+    await button(page, 'Isolate the leader').click();
+    await currentSentence(page).getByText('You isolated').waitFor();
+    await runCommand(page, '27s');
+
+    // Inspect has the znode, and leaves room for the result.
+    await page.locator('.results .result-row').click();
+    await page.locator('.result-close').click();
+    const caption = region(page, 'Timeline').locator('.timeline-caption', { hasText: /^s2 (leads|is the new leader)/ });
+    await expect.poll(() => isInView(caption)).toBe(true);
+    expect(await page.locator('.timeline-caption').count()).toBe(1);
+
+    const later = storyRows(page).locator('.story-open ~ .story-row');
+    await button(page, `${await later.count()} later steps`).click();
+    await expect.poll(() => isInView(later.first())).toBe(true);
+    expect(await later.first().locator(':focus').count()).toBe(1);
+  });
+
+  test("Watch sets a watch at once, and the servers' cards list the znode's children", async () => {
+    const page = await openFast('#s=basics/live-group&seed=1&e=882', LAPTOP);
+    await atEvent(page, 882);
+    await page
+      .getByRole('treeitem', { name: /^online/ })
+      .locator('b')
+      .click();
+    await page.getByRole('button', { name: 'Watch', exact: true }).click();
+    await page.locator('.znode-watch', { hasText: 'Watched by alice' }).waitFor();
+    await server(page, 's1').getByText('[alice, bob]').waitFor();
+
+    for (const line of ['bob: delete /online/bob', '20s']) await runCommand(page, line);
+    await server(page, 's1').getByText('[alice]').waitFor();
   });
 
   test('the folded result names a lost session, and leads to its reason', async () => {

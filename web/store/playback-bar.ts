@@ -11,7 +11,7 @@ export type PlaybackView = 'strip' | 'lanes' | TimelinePane;
 
 export const isTimelinePane = (name: string): name is TimelinePane => TIMELINE_PANES.some((pane) => pane === name);
 
-const STRIP_HEIGHT = { bare: 56, captioned: 84, narrow: 152, cramped: 108 } as const;
+const STRIP_HEIGHT = { wide: 84, narrow: 152, cramped: 108 } as const;
 
 /** A phone has no room for these below another pane, and an embed's author chose panes to show together. */
 export function hasTabsBesideLanes({ isNarrow }: State): boolean {
@@ -33,17 +33,17 @@ export function playbackView(state: State): PlaybackView {
  * Gives the bar its size in a layout. Each view has an ID of its own, so that the user's size for one doesn't apply to
  * another.
  */
-export function placePlaybackBar(layout: PaneLayout, state: State, hasCaption: boolean): PaneLayout {
+export function placePlaybackBar(layout: PaneLayout, state: State): PaneLayout {
   if (!('panes' in layout)) {
-    return { ...layout, parts: layout.parts.map((part) => placePlaybackBar(part, state, hasCaption)) };
+    return { ...layout, parts: layout.parts.map((part) => placePlaybackBar(part, state)) };
   }
-  if (layout.panes.includes('timeline')) return playbackGroup(layout, state, hasCaption);
+  if (layout.panes.includes('timeline')) return playbackGroup(layout, state);
   return hasTabsBesideLanes(state)
     ? { ...layout, panes: layout.panes.filter((pane) => !isTimelinePane(pane)) }
     : layout;
 }
 
-function playbackGroup(lanes: TabGroup, state: State, hasCaption: boolean): TabGroup {
+function playbackGroup(lanes: TabGroup, state: State): TabGroup {
   const view = playbackView(state);
   if (view === 'lanes') return lanes;
   if (view !== 'strip') return { id: view, size: '48%', min: 160, panes: [view, 'timeline'] };
@@ -51,6 +51,6 @@ function playbackGroup(lanes: TabGroup, state: State, hasCaption: boolean): TabG
   // A low phone that has Logs below the picture gives up the strip itself.
   const isCramped = !state.isTall && state.run?.isAboutRepair === true && state.run.isDemonstration;
   const onPhone = isCramped ? 'cramped' : 'narrow';
-  const size = STRIP_HEIGHT[state.isNarrow ? onPhone : hasCaption ? 'captioned' : 'bare'];
+  const size = STRIP_HEIGHT[state.isNarrow ? onPhone : 'wide'];
   return { id: `strip-${size}`, size, min: size, max: size, panes: lanes.panes };
 }

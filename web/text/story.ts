@@ -24,6 +24,7 @@ export const STORY_TEXT = {
   play: 'Play the scenario',
   earlier: 'Go to the earlier steps',
   later: 'More steps follow.',
+  laterSteps: (count: number): string => pluralize(count, 'later step'),
   upcoming: 'Still to come:',
   answeredAt: (time: string): string => `at ${time}`,
   watchFor: 'Watch for',

@@ -49,7 +49,7 @@ export type Entry = { readonly key: string; readonly event: number } & (
   | { readonly kind: 'upcoming'; readonly step: Step }
   /** One of the things that the scenario's guide says to watch for. */
   | { readonly kind: 'point'; readonly index: number }
-  | { readonly kind: 'caption' | 'end' }
+  | { readonly kind: 'present' | 'end' }
 );
 
 export interface StoryContents {
@@ -148,7 +148,7 @@ export function listEntries({
   ];
 
   const inOrder = (entries: Entry[]): Entry[] => entries.sort((a, b) => a.event - b.event);
-  return [...inOrder(past), { kind: 'caption', key: 'caption', event: 0 }, ...inOrder(future)];
+  return [...inOrder(past), { kind: 'present', key: 'present', event: 0 }, ...inOrder(future)];
 }
 
 /**

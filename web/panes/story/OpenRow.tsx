@@ -7,7 +7,6 @@ import { tenthsText } from '../../../src/text/time.ts';
 import type { StoryRow } from '../../../src/view/live/story-rows.ts';
 import { useSize } from '../../browser/use-size.ts';
 import { goToStep } from '../../run/next-step.ts';
-import { currentCaption } from '../../run/playback/caption.ts';
 import { useStore } from '../../store/store.ts';
 import { isToldByVotes, rowText, summarizeRequest } from '../../text/story.ts';
 import { reasonsText } from '../../text/takeover.ts';
@@ -15,6 +14,8 @@ import { SkipToResult } from '../election/SkipToResult.tsx';
 import { SequenceView } from '../messages/SequenceView.tsx';
 import { useChart } from '../messages/use-chart.ts';
 import type { OpenExchange, TakeoverLead } from '../../../src/view/live/story-entries.ts';
+import { chartSentence } from './contents.ts';
+import { LaterSteps } from './LaterSteps.tsx';
 import { Request, StopTraffic } from './Rows.tsx';
 
 /** Longer sentences are set smaller, so that they take the same room. */
@@ -35,7 +36,7 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
   const live = useChart({ step: open.step?.event ?? 0 });
   const { chart = null } = live.result ?? {};
   const sentence = useStore((state) =>
-    open.isAtCursor || row === undefined ? currentCaption(state) : rowText(row, state.run),
+    open.isAtCursor || row === undefined ? chartSentence(state) : rowText(row, state.run),
   );
   const request = row === undefined ? null : summarizeRequest(row);
 
@@ -76,6 +77,7 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
       {row !== undefined && <StopTraffic row={row} />}
       <div ref={foot} className={children === null ? undefined : 'story-result'}>
         {children}
+        {!open.isAtCursor && <LaterSteps list={list} />}
       </div>
     </li>
   );

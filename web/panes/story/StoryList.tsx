@@ -21,14 +21,12 @@ import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
-import { hasCaptionInBar } from '../../store/visible-panes.ts';
+import { isAtEnd, toldViolation } from '../../store/story.ts';
 import { STARTING_TEXT } from '../../text/page.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { ResultAnnouncement, ResultCard, ResultRow } from '../result/LazyResults.tsx';
 import { chooseResult, idOf, openResultOf } from '../result/open-result.ts';
 import { useCauses } from '../result/use-causes.ts';
-import { Caption } from '../timeline/Caption.tsx';
 import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
@@ -137,7 +135,7 @@ function useStoryInView(
   const numbered = useStore(
     ({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number,
   );
-  const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
+  const pastCount = entries.findIndex(({ kind }) => kind === 'present');
 
   // Playback doesn't scroll a chart away for the steps that follow it, but Next does.
   const isAtLaterStep = useStore(
@@ -205,15 +203,13 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
   }
 }
 
-/** Divides the past from the future, and has whatever the caption adds to the open row. */
+/** Divides the past from the future. */
 function PresentRow(): ReactElement {
-  const hasCaption = useStore((state) => showsStoryRows(state) && !hasCaptionInBar(state));
   const hasOutcome = useStore((state) => isAtEnd(state) || openResultOf(state) !== null);
   const isLoading = useStore(({ playback }) => playback.kind === 'catching-up');
   return (
     <li className="story-present" data-present>
       {hasOutcome && <TimingCaveat />}
-      {hasCaption && !isLoading && <Caption />}
       {isLoading ? <p className="story-note">{STARTING_TEXT}</p> : <DemonstrationOffer />}
     </li>
   );

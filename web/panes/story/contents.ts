@@ -5,10 +5,10 @@ import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { heldExchange, isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
-import { CAPTION_TEXT } from '../../text/captions.ts';
+import { CAPTION_TEXT, statusCaptions } from '../../text/captions.ts';
 import { stepText } from '../../text/steps.ts';
 
-/** The step whose row is marked. Up to a violation, its numbered steps take the place of the rows. */
+/** Returns the step whose row is marked. Up to a violation, its numbered steps take the place of the rows. */
 export function openStep(state: State): Step | null {
   const { current, rows } = state.live.progress;
   if (current === null || current.sequence.first <= lastNumberedEvent(state)) return null;
@@ -16,7 +16,7 @@ export function openStep(state: State): Step | null {
   return rows.some(({ first, isSetup }) => isSetup && first === current.sequence.first) ? null : current;
 }
 
-/** The step whose exchange is open as a chart. */
+/** Returns the step whose exchange is open as a chart. */
 export function chartedStep(state: State): Step | null {
   const { loop, progress } = state.live;
   const held = heldExchange(state);
@@ -30,22 +30,43 @@ export function chartedStep(state: State): Step | null {
   return step !== null && step.sequence.first > lastNumberedEvent(state) ? step : null;
 }
 
-/** The first event of the row that's open as a chart; 0 for none. */
+/** Returns the first event of the row that's open as a chart; 0 for none. */
 export function chartedRow(state: State): number {
   const first = heldExchange(state)?.first ?? chartedStep(state)?.sequence.first ?? 0;
   return first > lastNumberedEvent(state) ? first : 0;
 }
 
-/** 0 if Story has no numbered steps. */
+/** Returns the event of the last numbered step; 0 if Story has none. */
 export function lastNumberedEvent(state: State): number {
   return toldViolation(state)?.steps.at(-1)?.event ?? 0;
 }
 
-/** The part of the caption that Story's rows say already; '' for none. */
-export function markedSentence(state: State): string {
-  if (!showsStoryRows(state)) return '';
+/** Returns the sentence above the chart at the cursor. While the caption has the state, that's the chart's last step. */
+export function chartSentence(state: State): string {
+  if (!isCaptionAboutState(state)) return currentCaption(state);
 
+  const step = chartedStep(state);
+  return step === null ? '' : stepText(step.facts, false, state.run);
+}
+
+/** Returns the caption, in which the state takes the place of whatever Story's rows say already. */
+export function captionBesideStory(state: State): string {
   const caption = currentCaption(state);
+  const marked = showsStoryRows(state) && !isCaptionAboutState(state) ? markedSentence(state, caption) : '';
+  if (marked === '') return caption;
+
+  const rest = caption.slice(marked.length).trim();
+  const isAboutStep = rest !== '' && rest !== CAPTION_TEXT.paused;
+  return isAboutStep ? rest : `${statusCaptions(state)[0].text} ${rest}`.trim();
+}
+
+function isCaptionAboutState(state: State): boolean {
+  if (isRunPlaying(state) && state.caption !== null) return state.caption.isAboutState;
+  return currentCaption(state) === statusCaptions(state)[0].text;
+}
+
+/** Returns the start of the caption that Story's rows say already; '' for none. */
+function markedSentence(state: State, caption: string): string {
   const isAtNumberedStep =
     !isRunPlaying(state) && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
   if (isAtNumberedStep || chartedRow(state) > 0 || caption === CAPTION_TEXT.scriptEnded) return caption;

@@ -11,8 +11,6 @@ const CHART_PX = 520;
 const TAKEOVER_PX = 900;
 /** Room for a violation's own heading and its first sentences. */
 const VIOLATION_PX = 96;
-/** Room for the caption below a chart. */
-const CAPTION_PX = 48;
 
 /** Scrolls whenever `moment` changes. A mere change of size doesn't take a reader away from where they've scrolled. */
 export function usePresentInView(
@@ -57,7 +55,7 @@ function scrollToChart(box: HTMLElement, chart: Element): void {
   box.scrollTop = edges.find((edge) => edge >= wanted - 1 && edge <= top) ?? wanted;
 }
 
-/** A chart gets its room at once, so that nothing moves while it grows. */
+/** Returns the scroll position that gives a chart its room at once, so that nothing moves while it grows. */
 function topForGrowth(box: HTMLElement, chart: Element, isTakeover: boolean): number {
   const top = topIn(box, chart);
   const spare = Math.max(0, box.clientHeight - parseFloat(getComputedStyle(chart).maxHeight));
@@ -65,12 +63,12 @@ function topForGrowth(box: HTMLElement, chart: Element, isTakeover: boolean): nu
   return Math.min(top - spare, Math.max(box.scrollTop, top + needed - box.clientHeight));
 }
 
-/** The whole chart comes first, then the action that it answers, and then the caption. */
+/** Returns the scroll position for a finished chart. The whole chart comes first, and then the action that it answers. */
 function topAtRest(box: HTMLElement, chart: Element): number {
   const top = topIn(box, chart);
   const least = Math.min(top, top + chart.clientHeight - box.clientHeight);
   const action = [...box.querySelectorAll('[data-action]')].at(-1) ?? chart;
-  return Math.max(least, Math.min(least + CAPTION_PX, topIn(box, action)));
+  return Math.max(least, Math.min(top, topIn(box, action)));
 }
 
 /**

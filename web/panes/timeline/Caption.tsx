@@ -1,26 +1,24 @@
-/** The sentence about the current moment, unless Story already shows it. */
-import { useEffect, useEffectEvent, useState, type ReactElement } from 'react';
+/** The sentence about the current moment, above the playback buttons. */
+import { useEffect, useEffectEvent, useState, type CSSProperties, type ReactElement } from 'react';
 import { takeAnnouncedEvent } from '../../browser/announce.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { getState, useStore } from '../../store/store.ts';
-import { markedSentence } from '../story/contents.ts';
+import { captionBesideStory } from '../story/contents.ts';
 
 /** During playback, a sentence is announced to screen readers only if it stays for this long. */
 const ANNOUNCE_AFTER_MS = 1000;
+/** A phone sets longer sentences smaller. */
+const LONG_CAPTION = 84;
 
 export function Caption(): ReactElement {
   const whole = useStore(currentCaption);
-  const marked = useStore(markedSentence);
-  const text = whole.startsWith(marked) ? whole.slice(marked.length).trimStart() : whole;
+  const text = useStore(captionBesideStory);
+  const style: CSSProperties & { '--length': number } = { '--length': Math.max(1, text.length) };
   return (
     <>
-      <p
-        className="timeline-caption"
-        title={text}
-        data-long={text.length > 100 ? 'very' : text.length > 84 || undefined}
-      >
+      <p className="timeline-caption" title={text} style={style} data-long={text.length > LONG_CAPTION || undefined}>
         <span>{text}</span>
       </p>
       <SpokenCaption text={whole} />

@@ -1,4 +1,4 @@
-/** The playback bar: its controls, the clock, and the lanes, which fold into a strip. */
+/** The playback bar: the caption, the controls, the clock, and the lanes, which fold into a strip. */
 import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { pause, step } from '../../run/controller.ts';
@@ -7,7 +7,6 @@ import { togglePlay } from '../../run/play.ts';
 import { isTimelinePane, playbackView } from '../../store/playback-bar.ts';
 import { isRunning, isUnderWay } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
-import { hasCaptionInBar } from '../../store/visible-panes.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
 import { TIMELINE_TEXT } from '../../text/timeline.ts';
 import { Caption } from './Caption.tsx';
@@ -20,18 +19,12 @@ import './timeline.css';
 export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   const view = useStore(playbackView);
-  const hasCaption = useStore(hasCaptionInBar);
   const isJumping = useStore(isUnderWay);
   return (
-    <div
-      className="timeline"
-      data-view={view}
-      data-narrow={isNarrow || undefined}
-      data-caption={hasCaption || undefined}
-    >
+    <div className="timeline" data-view={view} data-narrow={isNarrow || undefined}>
       <Buttons isNarrow={isNarrow} hasEvents={!isNarrow && view !== 'strip'} />
       <Clock />
-      {isJumping ? <Jump /> : hasCaption && <Caption />}
+      {isJumping ? <Jump /> : <Caption />}
       <TimelineOptions view={view} />
       {!isNarrow && <LaneSwitches view={view} />}
       {!isTimelinePane(view) && <TimelineLanes isFolded={view === 'strip'} />}

@@ -9,7 +9,6 @@ import { pruneLayout, type PaneLayout, type TabGroup } from '../../store/layout.
 import { PANES, regionOf, type PaneName } from '../../store/panes.ts';
 import {
   arrangedLayout,
-  hasCaptionInBar,
   hasSettingsInRunBar,
   isPaneVisible,
   paneExists,
@@ -21,7 +20,6 @@ import { showsStoryRows } from '../../store/story.ts';
 import { WORKBENCH_TEXT } from '../../text/page.ts';
 import { PANE_COMPONENTS } from '../catalog.ts';
 import { ResultAnnouncement, Results } from '../../panes/result/LazyResults.tsx';
-import { Caption } from '../../panes/timeline/Caption.tsx';
 import { SplitLayout } from '../../panes/SplitLayout.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import type { State } from '../../store/state.ts';
@@ -46,8 +44,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const coversStory = useStore(
     ({ selection }) => selection.kind === 'znode' && pane === 'inspect' && panes.includes('story'),
   );
-  const cards = useStore((state) => (coversStory ? null : cardsBelow(state, group)));
-  const hasCaption = useStore((state) => panes.includes('story') && !hasCaptionInBar(state) && !showsStoryRows(state));
+  const cards = useStore((state) => cardsBelow(state, group));
   const isBare = useStore((state) => pane === 'ensemble' && hasSettingsInRunBar(state));
   if (panes.includes('timeline')) {
     return <TimelinePane>{panes.length > 1 && <TimelineTab group={group} />}</TimelinePane>;
@@ -67,7 +64,6 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
         <>
           {cards === 'folded' && pane === 'ensemble' && <ResultAnnouncement />}
           {cards !== null && <Results shows={cards} />}
-          {hasCaption && <Caption />}
         </>
       }
     >
@@ -76,7 +72,10 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   );
 }
 
-/** Story has the card among its rows, and the tabs beside it fold the card into a row. */
+/**
+ * Returns the form of the results below a group. Story has the card among its rows, and the tabs beside it fold the
+ * card into a row.
+ */
 function cardsBelow(state: State, { panes }: TabGroup): 'all' | 'overlay' | 'folded' | null {
   if (panes.includes('story')) return showsStoryRows(state) ? null : 'folded';
 
