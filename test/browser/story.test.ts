@@ -248,7 +248,7 @@ suite('browser', findChromium(), (chromium) => {
       .locator('b')
       .click();
     await button(page, 'Isolate the leader').click();
-    await currentSentence(page).getByText('You isolated').waitFor();
+    await button(page, /^Heal:/).waitFor();
     await runCommand(page, '27s');
 
     // Inspect has the znode, and leaves room for the result.
@@ -275,7 +275,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.znode-watch', { hasText: 'Watched by alice' }).waitFor();
     await server(page, 's1').getByText('[alice, bob]').waitFor();
 
-    for (const line of ['bob: delete /online/bob', '20s']) await runCommand(page, line);
+    for (const line of ['kill: bob', '40s']) await runCommand(page, line);
     await server(page, 's1').getByText('[alice]').waitFor();
   });
 
