@@ -74,6 +74,19 @@ suite('browser', findChromium(), (chromium) => {
     expect([...seen]).toEqual(['whole', 'absent']);
   });
 
+  test('beside the editor, no offer is cut, and Process promises only what it has', async () => {
+    const page = await openLive();
+    await dropText(page, scenarioText('basics/live-group').replace('servers: 3', 'servers: 5'));
+    await server(page, 's5', 'Leader').waitFor();
+    await page.getByRole('button', { name: 'Edit scenario' }).click();
+    await page.locator('.cm-content').waitFor();
+    await page.getByRole('button', { name: 'Split the network' }).waitFor();
+    await expect.poll(() => listCut(page, '.fault-chips')).toEqual([]);
+
+    await server(page, 's1').click();
+    expect(await page.getByRole('menuitem', { name: /^Process/ }).textContent()).toMatch(/restart, stop$/);
+  });
+
   test('spare clients are listed once they start', { tags: ['full'] }, async () => {
     const page = await openLive();
     await openPanel(page, 'Inspect');

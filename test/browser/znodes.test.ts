@@ -49,6 +49,13 @@ suite('browser', findChromium(), (chromium) => {
     await pane.getByRole('treeitem', { name: /w-0000000001.*owned by alice/ }).waitFor();
     await expect.poll(() => pane.locator('.znode-box').evaluate(findUnreadable)).toEqual([]);
     expect((await pane.locator('.pane-head').boundingBox())!.height).toBeLessThan(40);
+
+    await page.locator('.zk-input').fill('create /app/config/child');
+    await page.keyboard.press('Enter');
+    await pane
+      .getByRole('treeitem', { name: /^config/, expanded: true })
+      .getByText('v1')
+      .waitFor();
   });
 
   test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
