@@ -54,7 +54,7 @@ beats:
         why: His znode is gone, but Carol's has the same name, so the check passes.
       No, his write goes through:
         when: bob got ok from multi
-        why: The check finds Carol's znode under the name that his had.
+        why: The check finds Carol's znode, which has the same name.
     until: bob got ok from multi
     after: >
       Bob overwrote Carol without the lock.

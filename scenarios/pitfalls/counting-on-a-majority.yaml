@@ -51,9 +51,9 @@ beats:
       quorum stays to follow it.
   - say: >
       The cure is to stop s5.
-      Without its vote, the others elect a leader. If a partial partition blocks elections, repair the links, or stop
-      every server outside one fully connected quorum. The attempts under way must still time out, which can take
-      minutes.
+      Without its vote, the others elect a leader. Repair the links, or stop every server outside one fully
+      connected quorum. Servers that are trying to follow s5 must still time out, which can
+      take minutes.
     show: [s5, leader]
     draw: []
     until: leader elected

@@ -54,12 +54,12 @@ beats:
     until: all serving && /table = Alice on all
     after: >
       The booking committed after Expired.
-      Alice thinks that it's off, but the table is hers. A session can't write once the servers have ended it, but here
-      only her client had.
+      Alice thinks that it's off, but the table is hers. Only her client had given up. A session can't write once the
+      servers have ended it.
   - say: >
       The cure is to settle it with a second write.
-      Alice sent her booking with version 0, so in a new session, she writes with version 0 again. Only one of the two
-      can succeed. She gets BADVERSION, so she reads, and finds her booking.
+      Alice sent her booking with version 0, so in a new session, she writes "free" with version 0 too. Only one of the
+      two can succeed. She gets BADVERSION, so she reads, and finds her booking.
     show: alice
     draw: []
     until: alice got Alice from get

@@ -61,14 +61,14 @@ beats:
       Bob has replaced Alice, but she's still connected, and s1 still shows her name.
   - say: >
       Disconnected comes too late.
-      s1 finally gives up on its leader, and drops Alice. Her write to ZooKeeper didn't commit, but a database would
-      have taken it while Bob was the host.
+      Alice tries a write, and s1 finally gives up on its leader, and drops her. ZooKeeper didn't commit that write, but a
+      database would have taken it while Bob was the host.
     show: [alice, bob]
     until: alice got CONNECTIONLOSS && alice is connecting
   - say: >
       The cure is a fencing token.
-      Stop at Disconnected, but also send a token that rises with each host, such as your znode's czxid. Here, /token
-      and /music stand in for a database. It has seen Bob's 1, so it refuses Alice's 0.
+      Stop at Disconnected, but also send a number that rises with each host. Here, /token and /music stand in for a
+      database. It has seen Bob's 1, so it refuses Alice's 0.
     figure: clients
     show: [alice, bob]
     panes: [znodes]

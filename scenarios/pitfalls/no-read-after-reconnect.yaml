@@ -58,8 +58,8 @@ beats:
       The soup is peanut, but Bob still has tomato.
   - say: >
       The cure is to watch and read again.
-      After every reconnect, add the watch and read everything that it covers. Bob's read finds the peanut soup that he
-      missed, and the watch reports Carol's next change, to onion.
+      After every reconnect, add the watch, in case your earlier request was lost, and read everything that it covers.
+      Bob's read finds the peanut soup, and the watch reports Carol's next change, to onion.
     show: [bob, carol]
     panes: [znodes]
     until: bob got onion from get

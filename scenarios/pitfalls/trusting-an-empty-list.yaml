@@ -42,8 +42,8 @@ beats:
     show: alice
   - say: >
       Her order committed, but the reply is lost.
-      s1 and s2 have it. s3 is cut off from them, and still thinks that it leads. Alice will reconnect to s3, sync, and
-      list /orders.
+      She ordered through s1, so s1 and s2 have it. s3 is cut off from them, and still thinks that it leads. Alice will
+      reconnect to s3, sync, and list /orders.
     show: [alice, s3]
     setup: { until: alice got CONNECTIONLOSS && /orders/soup-0000000000 exists on s1 }
     ask: Will she find her order?

@@ -36,7 +36,7 @@ beats:
     panes: [znodes]
   - say: >
       Alice's reply got lost.
-      Her create succeeded, but all she got was CONNECTIONLOSS. She'll try again, and then Bob will try too.
+      Her create succeeded, but all she got was CONNECTIONLOSS. She's trying again, and then Bob will try too.
     show: [alice, bob]
     panes: [znodes]
     setup: { until: alice got CONNECTIONLOSS && /mic exists on all }

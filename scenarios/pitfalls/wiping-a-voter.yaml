@@ -43,19 +43,18 @@ beats:
     show: s2
     until: 100ms
   - say: >
-      Only s2 and s3 have Alice's last write.
-      s1 was down when she created /third. Two of three servers are a quorum, so the write committed, and she got a
-      confirmation.
+      The first time, s2 stays down.
+      s1 misses Alice's write of /first. Then s2 and s3 crash, and s2 loses its disk. s1 and s3 restart without s2, and
+      commit /second. /first survives, because s3 has it.
     show: [s2, s3]
-    setup: [{ until: /second exists on s2 }, { until: s1 is down }]
-    until: alice got ok from create
+    until: alice got ok from create /second && /second exists on s1
   - say: >
-      s2 has come back empty.
-      s2 and s3 crashed, and s2 lost its disk. We've started s1 and s2, which will elect a leader. Then s3 will return,
-      with /third on its disk.
+      This time, s2 has come back at once.
+      It all happened again: only s2 and s3 had Alice's confirmed /third, both crashed, and s2 lost its disk. s1 and s2
+      will elect a leader, and then s3 will return.
     show: [s1, s2]
     draw: [invariants]
-    setup: { until: s1 is LOOKING && s2 is LOOKING }
+    setup: { until: s1 is LOOKING && s2 is LOOKING && s3 is down && alice is connecting }
     ask: Will /third survive?
     answers:
       Yes, s3 still has it:
@@ -70,8 +69,8 @@ beats:
       No server has /third anymore, because the empty s2 voted as if it had never acked it.
   - say: >
       The cure is to keep the wiped server down.
-      Start it only once the others have committed a new write without it. We start over, and s2 loses its disk just
-      after /first. It stays down while s1 and s3 commit /second, so /first survives.
+      Start it only once the others have committed a new write without it. Here's the first time again: s2 stays
+      down while s1 and s3 commit /second, so /first survives.
     rewind: 1
     show: s2
     draw: []

@@ -291,7 +291,7 @@ export const RECAP_SECTIONS: readonly Section[] = [
       ['Read/write lock', 'A writer waits for every lower znode, and a reader only for lower writers.'],
       [
         'Double barrier',
-        'Create an ephemeral child, and start when whoever counts enough creates a ready znode. Delete your child afterward, and leave once all are gone.',
+        'Create an ephemeral child, and a ready znode once there are enough children. When you’re done, delete your child, and leave once all are gone.',
       ],
       [
         'Queue',
@@ -326,7 +326,7 @@ export const RECAP_SECTIONS: readonly Section[] = [
       ],
       [
         'After Expired',
-        'A session’s writes commit before its ephemeral znodes are deleted, or never. Open a new session, and start over.',
+        'Once the servers end a session and delete its ephemeral znodes, none of its writes can commit. Open a new session, and start over.',
         'pitfalls/expired-means-no-writes',
       ],
       [
