@@ -7,8 +7,8 @@ import { roughDurationText } from './diagnosis/finding.ts';
 import type { Outage } from './diagnosis/outages.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
 import { fillTemplate } from './rules/match.ts';
-import type { LogEvent, LogQuote } from './source.ts';
-import { correctClockSkew, buildLogTimeline, formatLogTime, type LogTimeline } from './timeline.ts';
+import { isStandalone, type LogEvent, type LogQuote } from './source.ts';
+import { correctClockSkew, buildLogTimeline, formatLogSecond, formatLogTime, type LogTimeline } from './timeline.ts';
 import { longestSpan, findLeaderOverlaps, type LeaderOverlap } from './two-leaders.ts';
 
 export interface UnrecognizedWarning extends LogQuote {
@@ -91,13 +91,14 @@ const HARM_TEXTS: Readonly<Record<Outage['kind'], string>> = {
   session: 'a session ended',
 };
 
-/** The heading of the findings that aren't the root cause, nor harmless. */
+/** Returns the heading of the findings that aren't the root cause, nor harmless. */
 export function otherFindingsHeading({ rootCause }: { readonly rootCause: object | null }): string {
   return rootCause === null ? 'Worth a look' : 'Also in these logs';
 }
 
-/** The text to show when no root cause was found. */
-export function explainMissingRootCause({ incidents, others, warnings, servers, files }: IncidentReport): string {
+/** Returns the text to show when no root cause was found. */
+export function explainMissingRootCause(report: IncidentReport): string {
+  const { incidents, others, warnings, servers, files } = report;
   const showsFailure = others.some(
     ({ weight, lacksHarm }) => weight === 'symptom' && (lacksHarm !== true || incidents.length > 0),
   );
@@ -105,6 +106,9 @@ export function explainMissingRootCause({ incidents, others, warnings, servers, 
 
   const worst = incidents[0]?.outages[0];
   if (worst !== undefined) return `The logs show that ${HARM_TEXTS[worst.kind]}, but not why.`;
+
+  const downtime = describeDowntime(report);
+  if (downtime !== null) return downtime;
   if (warnings.unrecognized > 0) return 'Zablab has no rule for some of the warnings and errors, so read those first.';
 
   if (others.length === 0 && servers.every(({ role }) => role === null)) {
@@ -129,7 +133,24 @@ export function explainMissingRootCause({ incidents, others, warnings, servers, 
   return `${NO_INCIDENT}. If there was one, add the logs of the other servers or a longer time span.`;
 }
 
-/** The exception without its package. */
+/**
+ * Returns a sentence on a standalone server's longest downtime; null if none has restarted. Such a server logs the same
+ * after a crash as after a planned restart, and no other served meanwhile.
+ */
+function describeDowntime(report: IncidentReport): string | null {
+  const standalone = report.servers.filter(({ sources }) => sources.some(isStandalone));
+  const gaps = standalone.flatMap(({ subject, absences }) =>
+    absences.map(({ fromMs, toMs }) => ({ subject, toMs, lengthMs: toMs - fromMs })),
+  );
+  const [longest] = gaps.filter(({ lengthMs }) => Number.isFinite(lengthMs)).sort((a, b) => b.lengthMs - a.lengthMs);
+  if (longest === undefined) return null;
+
+  const { subject, toMs, lengthMs } = longest;
+  const gap = `for up to ${roughDurationText(lengthMs)}, until ${formatLogSecond(toMs, report)}`;
+  return `The logs show that ${subject} was down ${gap}, but not why. Unless you restarted it, check for a crash or a kill.`;
+}
+
+/** Returns the exception without its package. */
 export function shortExceptionText({ exception }: Pick<LogQuote, 'exception'>): string | null {
   return exception?.replace(/^(?:[a-z]\w*\.)+/, '') ?? null;
 }

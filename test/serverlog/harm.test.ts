@@ -40,7 +40,7 @@ function manyExpiries(exits: number): string {
 
 test.for([
   ['a client connects before the data is loaded', startsAlone(0) + refuses(0.5) + loads(1), /show no incident/],
-  ['a session from before the restart expires', running + expires(8), /dates from before its restart/],
+  ['a session from before the restart expires', running + expires(8), /hasn't logged since it started/],
   [
     'a client exits without closing its session',
     running + closesSocket(93) + expires(100),
@@ -52,12 +52,21 @@ test.for([
     running + serves(2) + closesSocket(93) + expires(100) + servesAnother(101),
     /whose connection had closed/,
   ],
-  ['a 3.4 server takes long to load a leftover session', startsAlone(0) + expires(40) + servesAnother(50), /restart/],
-  ['a restart is in the middle of the log', running + startsAlone(50) + loads(51) + expires(58), /its restart/],
+  [
+    'a 3.4 server takes long to load a leftover session',
+    startsAlone(0) + expires(40) + servesAnother(50),
+    /since it started/,
+  ],
+  [
+    'a standalone server starts again',
+    running + startsAlone(50) + loads(51),
+    /was down for up to 49 s, until [\d:]+, but not why/,
+  ],
+  ['a restart is in the middle of the log', running + startsAlone(50) + loads(51) + expires(58), /since it started/],
   [
     'a leftover session waits for a long tick',
     startsAlone(0) + info(0, 3, 'Created server with tickTime 5000 ms') + loads(1) + expires(12),
-    /its restart/,
+    /since it started/,
   ],
   ['a leader stalls for just 10 s', leads(0, 3) + fsync(100, 3, 10_000), /show no incident/],
   [

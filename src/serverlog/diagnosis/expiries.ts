@@ -34,8 +34,8 @@ const SESSION_BEFORE_RESTART: LogRule = {
   id: 'session-before-restart',
   weight: 'harmless',
   when: /Expiring session/,
-  title: '{who} expires a session that dates from before its restart',
-  why: "A server gives each stored session a whole timeout, and these logs don't show this one's client again.",
+  title: "{who} expires a session that it hasn't logged since it started",
+  why: "A server gives each stored session a whole timeout, and these logs don't show this one's client.",
 };
 
 export function listExpiries(servers: readonly LoggedServer[]): Expiries {
