@@ -2,6 +2,7 @@
 import type { Step } from '../../../src/view/live/steps.ts';
 import { findChartedStep } from '../../../src/view/live/story-rows.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
+import { EMBEDDED } from '../../store/embed.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { heldExchange, isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
@@ -52,12 +53,23 @@ export function chartSentence(state: State): string {
 /** Returns the caption, in which the state takes the place of whatever Story's rows say already. */
 export function captionBesideStory(state: State): string {
   const caption = currentCaption(state);
-  const marked = showsStoryRows(state) && !isCaptionAboutState(state) ? markedSentence(state, caption) : '';
-  if (marked === '') return caption;
+  if (state.run === null || isCaptionAboutState(state)) return caption;
 
-  const rest = caption.slice(marked.length).trim();
-  const isAboutStep = rest !== '' && rest !== CAPTION_TEXT.paused;
-  return isAboutStep ? rest : `${statusCaptions(state)[0].text} ${rest}`.trim();
+  const marked = showsStoryRows(state) ? markedSentence(state, caption) : '';
+  const hint = caption.endsWith(CAPTION_TEXT.paused) ? CAPTION_TEXT.paused : '';
+  const untold = caption.slice(marked.length, caption.length - hint.length).trim();
+
+  const present = statusCaptions(state)[0].text;
+  const needsPresent = untold === '' || (isPausedAfterClicks(state) && !untold.includes(present));
+  const sentences = [untold, needsPresent ? present : '', marked === caption ? '' : hint];
+  return sentences.filter((sentence) => sentence !== '').join(' ');
+}
+
+/** Returns whether the user is looking at what their own actions did, with room for the state after a step's sentence. */
+function isPausedAfterClicks(state: State): boolean {
+  const { clicks, cursor, route, isNarrow } = state;
+  const hasRoom = route.page === 'workbench' && !isNarrow && EMBEDDED === null;
+  return hasRoom && clicks.length > 0 && cursor.event > 0 && !isRunPlaying(state);
 }
 
 function isCaptionAboutState(state: State): boolean {
