@@ -1,6 +1,5 @@
 /** Shows a real ZooKeeper 3.8 bug as four thumbnails. Clicking one shows that moment in the main diagram. */
-import type { ReactElement } from 'react';
-import { Thumbnail } from '../../robots/Thumbnail.tsx';
+import { lazy, Suspense, type ReactElement } from 'react';
 import { addressOf } from '../../store/route.ts';
 import { BUG_FILMSTRIP_TEXT } from '../../text/home.ts';
 import { isNoteLostInFrame } from './filmstrip-frames.ts';
@@ -11,6 +10,8 @@ import { showFilmstripFrame, type HomeGame } from './game.ts';
 import { Headline } from './RichText.tsx';
 import { ActionIcon } from './icons.tsx';
 import { homeThumbnailData } from './thumbnail.ts';
+
+const Thumbnail = lazy(async () => ({ default: (await import('../../robots/Thumbnail.tsx')).Thumbnail }));
 
 export function BugFilmstrip({ play }: { readonly play: HomeGame }): ReactElement {
   const { frame, note } = play;
@@ -24,7 +25,9 @@ export function BugFilmstrip({ play }: { readonly play: HomeGame }): ReactElemen
         {BUG_FILMSTRIP_TEXT.frames.map((says, i) => (
           <li key={says}>
             <button type="button" aria-current={i === frame ? 'step' : undefined} onClick={() => showFilmstripFrame(i)}>
-              <FrameThumbnail frame={i} note={note} />
+              <Suspense>
+                <FrameThumbnail frame={i} note={note} />
+              </Suspense>
               <span>{says}</span>
             </button>
           </li>

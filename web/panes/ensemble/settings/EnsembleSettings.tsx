@@ -1,5 +1,5 @@
 /** The buttons that set the ensemble's size, its traffic, its network, and chaos. */
-import type { ReactElement } from 'react';
+import { lazy, Suspense, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { Popover } from '../../../browser/ui/Popover.tsx';
@@ -13,9 +13,11 @@ import { CHAOS_TEXT, ENSEMBLE_SIZE_TEXT, NETWORK_TEXT } from '../../../text/netw
 import { TRAFFIC_TEXT, trafficLabel } from '../../../text/traffic.ts';
 import { isChaosOn, setChaosEnabled } from '../actions.ts';
 import { isSending } from '../traffic.ts';
-import { EnsembleSizeSettings } from './SizeSettings.tsx';
-import { TrafficSettings } from './TrafficSettings.tsx';
 import '../ensemble.css';
+
+// A popover waits for its contents, so that it opens at its full size.
+const EnsembleSizeSettings = lazy(async () => ({ default: (await import('./SizeSettings.tsx')).EnsembleSizeSettings }));
+const TrafficSettings = lazy(async () => ({ default: (await import('./TrafficSettings.tsx')).TrafficSettings }));
 
 export function EnsembleSettings(): ReactElement {
   const size = useStore(({ stage, isBroad }) => ensembleSizeLabel(stage, !isBroad));
@@ -27,18 +29,22 @@ export function EnsembleSettings(): ReactElement {
     <>
       <DialogTrigger {...usePopup('size')}>
         <Button hasMenu>{size}</Button>
-        <Popover title={ENSEMBLE_SIZE_TEXT.title} className="settings">
-          <EnsembleSizeSettings />
-        </Popover>
+        <Suspense>
+          <Popover title={ENSEMBLE_SIZE_TEXT.title} className="settings">
+            <EnsembleSizeSettings />
+          </Popover>
+        </Suspense>
       </DialogTrigger>
       {!hasPrograms && (
         <DialogTrigger>
           <Button icon="pen" className="ensemble-control" hasMenu aria-label={`${TRAFFIC_TEXT.title}: ${traffic}`}>
             <span>{traffic}</span>
           </Button>
-          <Popover title={TRAFFIC_TEXT.title} className="settings">
-            <TrafficSettings />
-          </Popover>
+          <Suspense>
+            <Popover title={TRAFFIC_TEXT.title} className="settings">
+              <TrafficSettings />
+            </Popover>
+          </Suspense>
         </DialogTrigger>
       )}
       <Button
