@@ -33,7 +33,7 @@ test("a write that was replayed but never committed doesn't make the committed v
     { nodes: [1, 2, 3], state: { excerpt: [{ text: '1' }], status: 'current' } },
     { nodes: [0, 4], state: { excerpt: [{ text: 'minority' }], status: 'abandoned' } },
   ]);
-  expect(outline(tree)).toContain('/a s1 and s5 have “minority”');
+  expect(outline(tree)).toContain('/a “minority” never committed on s1 and s5');
 });
 
 test("one server's tree is compared with the leader's", () => {
