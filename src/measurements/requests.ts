@@ -171,8 +171,8 @@ export function endRequest(
   state.samples = addSample(state.samples, request);
 }
 
-/** Closing a session and registering in one aren't work that the client was asked to do. */
-function isCounted({ call, operation }: Extract<EventNote, { readonly type: 'client-invoked' }>): boolean {
+/** Whether the client was asked to do this work. Closing a session and registering in one don't count. */
+export function isCounted({ call, operation }: Extract<EventNote, { readonly type: 'client-invoked' }>): boolean {
   return operation.op !== 'closeSession' && !isRegistrationCall(call);
 }
 

@@ -17,6 +17,7 @@ import {
   recordBackgroundTraffic,
   type BackgroundTraffic,
 } from './background.ts';
+import { keepCallNote, type CallNote } from './calls.ts';
 import { nameCommands } from './command-names.ts';
 import { adoptLeader, findLostWrites } from './lost-writes.ts';
 import { abandonWait } from './outages.ts';
@@ -46,6 +47,8 @@ export interface MeasurementState {
   readonly waiting: Map<number | string, RequestSample>;
   /** What the latest event with notes did to the requests; null unless `followEveryCall` has asked for it. */
   changes: RequestChange[] | null;
+  /** The clients' calls and replies; null unless a lesson draws a history. The array is replaced, never modified. */
+  callNotes: readonly CallNote[] | null;
   /** Transactions of the confirmed writes that aren't lost, by workload. */
   readonly confirmedWrites: Map<string, ChunkedList<Zxid>>;
   /** The leader whose history decides what's lost, and whether the current event calls for a look at it. */
@@ -80,6 +83,7 @@ export function makeMeasurementState(measuredLines: readonly (string | null)[]):
     workloads: new Map(),
     waiting: new Map(),
     changes: null,
+    callNotes: null,
     confirmedWrites: new Map(),
     newestLeader: null,
     mayHaveLostWrites: false,
@@ -135,6 +139,7 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
       recordBackgroundTraffic(state.background, note);
       followRequests(state, world, note);
     }
+    if (state.callNotes !== null) state.callNotes = keepCallNote(state.callNotes, record, note);
     if (note.type === 'acted') onAction(state, world, note);
     else if (note.type === 'script') onScript(state, record, note);
     else if (note.type === 'established') onLeader(state, record, note.epoch, checker);

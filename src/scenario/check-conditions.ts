@@ -51,12 +51,21 @@ import { parseThreshold } from './workloads/measurement-names.ts';
 export function checkState(text: string, scope: Scope): void {
   for (const part of splitConditions(text)) {
     const past = parseRunCondition(part) === null ? parseLessonForm(part) : null;
-    if (past?.what.is === 'got') checkClientRefs(past.what.client, scope);
+    if (past?.is === 'verdict') checkHistoryIsDrawn(part, scope);
+    else if (past?.what.is === 'got') checkClientRefs(past.what.client, scope);
     else checkConjunction(past?.key ?? part, scope);
   }
   if (parseStepConditions(text) === null) {
     fail(scope, `"${text}" is true for only one event, but a lesson needs a condition that lasts`);
   }
+}
+
+function checkHistoryIsDrawn(verdict: string, scope: Scope): void {
+  if (scope.drawsHistory === true) return;
+  fail(
+    scope,
+    `"${verdict}" judges the history that's drawn, but this step has none. Add "figure: history" to the step in which the requests begin`,
+  );
 }
 
 export function checkConjunction(text: string, scope: Scope): void {

@@ -35,6 +35,8 @@ export interface Scope extends KnownNames {
   readonly measurements: ReadonlyMap<string, MeasurementUnit>;
   /** Paths that the script creates; null if other clients may create any path. */
   readonly paths: readonly string[] | null;
+  /** Set in a lesson's step whose figure is a history. */
+  readonly drawsHistory?: boolean;
   readonly path: YamlPath;
   readonly errorAt: Scenario['errorAt'];
 }

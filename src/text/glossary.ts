@@ -84,7 +84,7 @@ export const GLOSSARY: readonly GlossaryTerm[] = [
   },
   {
     word: 'history',
-    is: 'The transactions that a server has accepted, in order. It’s the Zab paper’s word for the log.',
+    is: 'A server’s history is the transactions that it has accepted, in order: the Zab paper’s word for the log. The clients’ history is their requests and replies.',
   },
   { word: 'idempotent', is: 'Having the same effect whether it’s done once or several times.' },
   {

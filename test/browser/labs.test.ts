@@ -110,6 +110,22 @@ suite('browser', findChromium(), (chromium) => {
     await verdict.getByText('0 of 5 points').waitFor();
   });
 
+  test("lab 7 draws the requests behind a reply that isn't linearizable", { tags: ['full'] }, async () => {
+    const page = await open('#labs=log', { viewport: { width: 1366, height: 650 } });
+    const mistake = "if (r.op === 'get') return answer(r, '');";
+    await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+    await page.keyboard.insertText(solutionOf('log', [['    this.waiting[r.client] = r;', `${mistake}\n$&`]]));
+    await page.getByRole('button', { name: 'All steps' }).click();
+    await page.getByRole('menuitem', { name: 'Step 1' }).click();
+    await page.getByRole('button', { name: 'Grade' }).click();
+
+    const figure = page.getByRole('figure', { name: 'History of the requests' });
+    await figure.getByText(/No order explains c\d's get \w → "", which began after/).waitFor();
+    expect(await figure.locator('.history-bar').count()).toBe(2);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await saveScreenshot(page, 'labs-history');
+  });
+
   test(
     'lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults',
     { tags: ['full'] },

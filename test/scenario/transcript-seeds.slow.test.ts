@@ -37,10 +37,13 @@ test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])(
 
 const PITFALLS = WITH_TRANSCRIPT.filter(([file]) => file.startsWith('scenarios/pitfalls/'));
 
+/** It has two steps for each of its histories, so it's longer than the others. */
+const HISTORIES = 'scenarios/pitfalls/treating-a-read-as-current.yaml';
+
 test.for(PITFALLS)('%s is a short demonstration that needs no special timeout, seed, or release', ([file, text]) => {
   const scenario = parseScenario(withoutSteps(text), file);
   expect(isDemonstration(scenario.document)).toBe(true);
-  expect(scenario.document.script!.length).toBeLessThanOrEqual(26);
+  expect(scenario.document.script!.length).toBeLessThanOrEqual(file === HISTORIES ? 60 : 26);
   expect(text).not.toMatch(/\b(?:timeout|tickTime|syncLimit|seed|preset):/);
 
   // With seed 7, counting-on-a-majority elects a leader unless its script forces the race.
@@ -53,7 +56,7 @@ test.for(PITFALLS)('%s is a short demonstration that needs no special timeout, s
   expect(runs.filter((options) => !runToEnd(openRun(scenario, options)).ok)).toEqual([]);
 });
 
-test.for(PITFALLS)(
+test.for(PITFALLS.filter(([file]) => file !== HISTORIES))(
   '%s has three or four steps that watch its script, ask once, and end with the cure',
   ([file, text]) => {
     const scenario = parseScenario(text, file);
@@ -70,6 +73,19 @@ test.for(PITFALLS)(
       const steps = [...checkLesson(scenario, { seed })];
       expect(steps.flatMap(({ problem, answer }) => problem ?? answer ?? [])).toEqual(refutations);
     }
+  },
+);
+
+test.for(sampleOf(['2', '1', '3', '4', '5', '6', '7'], 1))(
+  'with seed %s, the checker judges the five histories, each by its own requests',
+  (seed) => {
+    const scenario = parseScenario(readFileSync(HISTORIES, 'utf8'), HISTORIES);
+    expect(performsActions(scenario.document.beats!)).toBe(false);
+
+    const steps = [...checkLesson(scenario, { seed })];
+    expect(steps.flatMap(({ problem }) => problem ?? [])).toEqual([]);
+    expect(steps.flatMap(({ answer }) => answer?.split(',')[0] ?? [])).toEqual(['Yes', 'No', 'No', 'Yes', 'Yes']);
+    expect(steps.flatMap(({ history }) => history?.calls.length ?? [])).toEqual([2, 2, 3, 3, 3]);
   },
 );
 

@@ -35,7 +35,8 @@ export function playStep(session: Session, beat: LessonBeat, begun: number[], on
 
 /** Plays the current step, with `todo` of its own lines left, until it ends or gives up. */
 export function finishStep(session: Session, begun: readonly number[], todo: number): BeatStatus {
-  const to = { time: Infinity, beat: begun.length - 1, from: begun.at(-1)!, bound: bindingsAt(session, begun) };
+  const earlier = begun.slice(0, -1);
+  const to = { time: Infinity, beat: earlier.length, from: begun.at(-1)!, earlier, bound: bindingsAt(session, begun) };
   let status = moveInBeat(session, { ...to, todo, since: session.time });
   while (!status.isOver && !status.isOverdue) {
     status = moveInBeat(session, { ...to, todo: status.todo, since: status.since });

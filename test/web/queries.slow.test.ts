@@ -9,6 +9,7 @@ import { ALL, NOTHING, sessionAt } from './moment.ts';
 
 const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   spaceTime: { axis: 'time', from: -5, to: 900.5, step: 0 },
+  historyFigure: { begun: [0], isOver: true },
   handshake: { since: 0 },
   sequenceChart: { begun: 0, zxid: 0 },
   course: 'next',

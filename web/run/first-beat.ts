@@ -32,5 +32,6 @@ export function isAutomaticBeat({ isStill, isGoal, ask, lines }: BeatInfo): bool
 }
 
 export function beatDestination({ beat, begun, since, todo, bound }: LessonProgress, time: number): BeatDestination {
-  return { time, beat, from: begun.at(-1)?.event ?? 0, since, todo, bound };
+  const earlier = begun.slice(0, -1).map(({ event }) => event);
+  return { time, beat, from: begun.at(-1)?.event ?? 0, earlier, since, todo, bound };
 }

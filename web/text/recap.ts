@@ -253,6 +253,7 @@ export const RECAP_SECTIONS: readonly Section[] = [
       [
         'Stale read, sync',
         'After a successful write, your session sees everything committed before it. Otherwise reads can lag, and sync only catches up with the server’s leader.',
+        'pitfalls/treating-a-read-as-current',
       ],
     ],
   },

@@ -2,6 +2,7 @@
 import type { NameBindings } from '../../src/actions/server-ref.ts';
 import { toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../src/scenario/document.ts';
+import { historyStart } from '../../src/simulation/lesson/drawn-history.ts';
 import { bindBeatNames } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { correctAnswerIndex, playStep, setupStep, type StepHost } from '../../src/simulation/lesson/play-step.ts';
 import {
@@ -49,7 +50,7 @@ export function bindingsAt(session: Session, begun: readonly number[]): NameBind
 export function moveInBeat(session: Session, to: BeatDestination): BeatStatus {
   const beat = beatAt(session, to.beat);
   if (to.todo > 0 || beat.goal !== undefined) leaveLaterActions(session);
-  const host = hostOf(session, beat, Math.min(to.from, cursorEvent(session)), to.bound);
+  const host = hostOf(session, beat, [...(to.earlier ?? []), to.from], to.bound);
   const last = cursorEvent(session) + EVENTS_PER_REQUEST;
   const { loss } = host.history;
   const stops = (): boolean =>
@@ -69,8 +70,10 @@ export function moveInBeat(session: Session, to: BeatDestination): BeatStatus {
 /** Checks the last beat in `begun` at the cursor, without playing it. Null outside a lesson. */
 export function verdictAt(session: Session, begun: readonly number[], isOver = false): ChallengeVerdict | null {
   if (begun.length === 0) return null;
-  const from = Math.min(begun.at(-1) ?? 0, cursorEvent(session));
-  return challengeVerdict(hostOf(session, beatAt(session, begun.length - 1), from, bindingsAt(session, begun)), isOver);
+  return challengeVerdict(
+    hostOf(session, beatAt(session, begun.length - 1), begun, bindingsAt(session, begun)),
+    isOver,
+  );
 }
 
 /** Plays the setup of the beat that follows those in `begun`. */
@@ -80,7 +83,7 @@ export function setUpBeat(session: Session, begun: readonly number[]): void {
   const from = cursorEvent(session);
   const start = { todo: toScriptLineList(step.do).length, since: session.time };
   const stops = (): boolean => cursorEvent(session) >= from + SETUP_EVENTS_MAX;
-  playStep(hostOf(session, step, from, bindingsAt(session, begun)), start, { until: Infinity, stops });
+  playStep(hostOf(session, step, [...begun, from], bindingsAt(session, begun)), start, { until: Infinity, stops });
 }
 
 /** Begins a branch if an earlier attempt left actions after the cursor, because playing on would repeat them. */
@@ -90,8 +93,9 @@ function leaveLaterActions(session: Session): void {
   session.time = time;
 }
 
-function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBindings): StepHost {
-  const known = historyAtCursor(session, beat, from, bound);
+/** Returns the host of `beat`, which began at the last event in `begun`. */
+function hostOf(session: Session, beat: LessonBeat, begun: readonly number[], bound: NameBindings): StepHost {
+  const known = historyAtCursor(session, beat, begun, bound);
   const context: StepHost['context'] = () => ({
     ensemble: session.cursor.ensemble,
     monitor: session.cursor.monitor,
@@ -121,11 +125,19 @@ function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBin
   };
 }
 
-function historyAtCursor(session: Session, beat: LessonBeat, from: number, bound: NameBindings): KnownHistory {
-  const { simulation } = activeBranch(session);
+function historyAtCursor(
+  session: Session,
+  beat: LessonBeat,
+  begun: readonly number[],
+  bound: NameBindings,
+): KnownHistory {
+  const { simulation, run } = activeBranch(session);
+  const from = Math.min(begun.at(-1) ?? 0, cursorEvent(session));
   let known = histories.get(simulation);
   if (known?.history.beat !== beat || known.history.from !== from || known.upTo > cursorEvent(session)) {
-    known = { history: beginStepHistory(beat, { ...seek(checkpointsOf(simulation), from), bound }), upTo: from };
+    const context = { ...seek(checkpointsOf(simulation), from), bound };
+    const drawnFrom = historyStart(run.scenario.document.beats ?? [], begun);
+    known = { history: beginStepHistory(beat, context, drawnFrom), upTo: from };
     histories.set(simulation, known);
   }
 

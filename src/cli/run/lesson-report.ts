@@ -1,10 +1,12 @@
 /** `zablab run` on a lesson: plays its steps after the script, and reports each one. */
 
 import { escapeControlChars } from '../../base/text.ts';
+import type { ClientHistory } from '../../measurements/client-history.ts';
 import { splitHeading } from '../../scenario/lesson/beats.ts';
 import { checkLesson, type StepResult } from '../../simulation/lesson/check-lesson.ts';
 import { describeSample } from '../../simulation/lesson/sample-answers.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
+import { historyFigure } from '../../view/history/figure.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ExecutedRun } from './execute.ts';
 import { findExperimentProblem } from './step-experiment.ts';
@@ -53,14 +55,13 @@ export function formatLessonSteps({ scenario }: Run, { steps }: ExecutedRun): st
   if (beats === undefined) return '';
   if (steps === undefined) return '\nSteps: not played, because this run has its own actions, bugs, or preset\n';
 
-  const lines = steps.flatMap(({ answer, problem, samples = [] }, i) => {
+  const lines = steps.flatMap(({ answer, problem, samples = [], history }, i) => {
     const { say = '', goal } = beats[i] ?? {};
     const outcome =
       problem === null ? (answer ?? (goal === undefined ? null : 'the solution reaches the goal')) : 'FAILED';
     const heading = `  ${i + 1}. ${splitHeading(say.trim())[0].replace(/\s+/g, ' ')}${outcome === null ? '' : ` → ${outcome}`}`;
-    return [heading, ...samples.map((sample) => `     ${describeSample(sample)}`)].map((line) =>
-      escapeControlChars(line),
-    );
+    const details = [...(history === undefined ? [] : describeHistory(history)), ...samples.map(describeSample)];
+    return [heading, ...details.map((line) => `     ${line}`)].map((line) => escapeControlChars(line));
   });
 
   return [
@@ -68,4 +69,10 @@ export function formatLessonSteps({ scenario }: Run, { steps }: ExecutedRun): st
     ...lines,
     '',
   ].join('\n');
+}
+
+function describeHistory(history: ClientHistory): string[] {
+  const { premise, lines, verdict } = historyFigure(history, true);
+  const conclusion = verdict === null ? '' : `${verdict.title}. ${verdict.why}`;
+  return [premise, ...lines, conclusion].filter((line) => line !== '');
 }

@@ -5,11 +5,10 @@
 
 import { postItem } from '../../kernel/thread.ts';
 import { makeRuleViolation, type RuleViolation } from './invariants.ts';
-import type { ClientCall } from './linearizability.ts';
 import type { SeededDraws, PlannedOperation, LogRunPlan } from './plan.ts';
 import type { ProgramAction } from './protocol.ts';
 import { SERVER_THREAD_ID, type ProgramInput } from './server.ts';
-import { scheduleTask, type LogClient, type LogClients, type LogRun } from './state.ts';
+import { scheduleTask, type LogClient, type LogClients, type LogRun, type ClientCall } from './state.ts';
 
 /** Time after which a client repeats an unanswered request, in virtual microseconds. */
 const RETRY_TIMEOUT_US = 400_000;

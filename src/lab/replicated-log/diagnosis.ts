@@ -1,8 +1,7 @@
 /** Identifies the bug behind a violation, as far as the run's evidence allows. */
 
 import { makeRuleViolation, type RuleViolation } from './invariants.ts';
-import type { ClientCall } from './linearizability.ts';
-import type { RunEntry } from './state.ts';
+import type { ClientCall, RunEntry } from './state.ts';
 
 const requestOf = ({ op, key, value }: ClientCall): string => `${op} ${key} ${value}`.trim();
 
@@ -26,7 +25,8 @@ export function describeNonLinearizableReply(reply: ClientCall, calls: readonly 
 
   const read = answer === null ? '' : `c${client + 1} read ${key} = "${answer}", `;
   const entries = write === undefined || write.entry === -1 ? [entry] : [write.entry, entry];
-  return { ...makeRuleViolation('linearizability', `Not linearizable: ${read}${text}.`, entries, key), symptom };
+  const violation = makeRuleViolation('linearizability', `Not linearizable: ${read}${text}.`, entries, key);
+  return { ...violation, symptom, history: calls.filter((call) => call.key === key) };
 }
 
 /** Every write has a unique value that ends with a space, so a read shows which writes took effect. */

@@ -1,5 +1,6 @@
 /** The rules that every replicated log must obey, whatever its protocol. Raft, Zab and Paxos all satisfy them. */
 
+import type { HistoryCall } from '../../properties/history/linearizability.ts';
 import type { Json, JsonObject } from './protocol.ts';
 
 export type LogRule =
@@ -21,6 +22,8 @@ export interface RuleViolation {
   readonly entries: readonly number[];
   /** Key whose requests explain the violation; null if it concerns no particular key. */
   readonly key: string | null;
+  /** That key's requests, if they aren't linearizable. */
+  readonly history?: readonly HistoryCall[];
   /** Distinguishes different ways to violate one rule. Minimizing a run must preserve the symptom. */
   readonly symptom?: string;
   /** The server that has stopped making progress. */

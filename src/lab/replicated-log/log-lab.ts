@@ -31,7 +31,7 @@ function renderRun(
   told: ToldRun,
   isMinimized: boolean,
   isFull: boolean,
-): Pick<GradedItem, 'story' | 'storySteps' | 'diagram' | 'trace'> {
+): Pick<GradedItem, 'story' | 'storySteps' | 'history' | 'diagram' | 'trace'> {
   const heading = runHeading(run.plan, isMinimized);
   if (isFull) return { story: [heading, ...listRawEvents(run)].join('\n'), trace: told.text };
 
@@ -42,6 +42,7 @@ function renderRun(
   return {
     story,
     storySteps: listStorySteps(told.trace, told.story, rows),
+    ...(run.violation?.history !== undefined && { history: run.violation.history }),
     trace: told.text,
     diagram: drawRunDiagram(run, told),
   };

@@ -3,10 +3,9 @@
 import { pluralize } from '../../base/english.ts';
 import { HANDLING_US } from '../trace/arrivals.ts';
 import { jsonText } from '../trace/payloads.ts';
-import type { ClientCall } from './linearizability.ts';
 import type { LogRunPlan } from './plan.ts';
 import type { ProgramAction, Json, JsonObject } from './protocol.ts';
-import type { RunEntry, RunOutcome } from './state.ts';
+import type { ClientCall, RunEntry, RunOutcome } from './state.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
 
 export function listRawEvents(outcome: RunOutcome): string[] {

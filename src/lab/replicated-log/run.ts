@@ -4,6 +4,7 @@ import { assert } from '../../base/assert.ts';
 import { hashText, makeHash, rollText } from '../../base/hash.ts';
 import { nextTime, runInput, runNext } from '../../kernel/run.ts';
 import { makeWorld } from '../../kernel/world.ts';
+import { firstNonLinearizableCall } from '../../properties/history/linearizability.ts';
 import {
   onReply,
   scheduleNextRequest,
@@ -34,7 +35,6 @@ import {
   makeLogCheckerState,
   type RuleViolation,
 } from './invariants.ts';
-import { firstNonLinearizableCall } from './linearizability.ts';
 import { makeSeededDraws, type LogRunPlan } from './plan.ts';
 import {
   parseProgramAction,

@@ -2,12 +2,17 @@
 
 import type { Hash64 } from '../../base/hash.ts';
 import type { World } from '../../kernel/world.ts';
+import type { HistoryCall } from '../../properties/history/linearizability.ts';
 import type { RuleViolation, LogCheckerState } from './invariants.ts';
-import type { ClientCall } from './linearizability.ts';
 import type { SeededDraws, PlannedFault, FaultPoint, PlannedOperation, LogRunPlan } from './plan.ts';
 import type { ProgramAction, JsonObject, StudentProcess, StudentProcessProvider } from './protocol.ts';
 import type { ActionPoint } from './search/cases.ts';
 import type { SearchState } from './search/points.ts';
+
+export interface ClientCall extends HistoryCall {
+  /** Index of the run's entry that contains the reply; -1 if there is none. */
+  readonly entry: number;
+}
 
 /** One recorded event of a run: an input to a server with the server's response, or a fault. */
 export interface RunEntry {

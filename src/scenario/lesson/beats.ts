@@ -29,6 +29,10 @@ export function figureAt(beats: readonly LessonBeat[], index: number): StepFigur
   return beats.slice(0, index + 1).findLast(({ figure }) => figure !== undefined)?.figure ?? 'servers';
 }
 
+export function showsOnlyClients(figure: StepFigure | undefined): boolean {
+  return figure === 'clients' || figure === 'history';
+}
+
 /**
  * A challenge whose solution has a client's command also gets the console, because the reader couldn't enter that
  * command elsewhere.

@@ -1,5 +1,6 @@
 /** The conditions of a lesson's step. Besides the present state, they can ask what has happened since the step began. */
 
+import type { HistoryVerdict } from '../../measurements/client-history.ts';
 import {
   parseConditions,
   parseRunCondition,
@@ -45,16 +46,22 @@ export interface ZnodesCondition {
   readonly needsSameData: boolean;
 }
 
-type LessonForm = PastCondition | NegatedCondition | ZnodesCondition;
+/** The checker's verdict on the history that the step draws. */
+interface VerdictCondition {
+  readonly is: 'verdict';
+  readonly verdict: HistoryVerdict;
+}
+
+const VERDICTS: readonly HistoryVerdict[] = ['linearizable', 'not linearizable', 'not judged'];
+
+type LessonForm = PastCondition | NegatedCondition | ZnodesCondition | VerdictCondition;
 
 export type StepCondition = RunCondition | LessonForm;
 
 /** Parses conditions joined by `&&`; null if one is invalid, or holds only during a single event. */
 export function parseStepConditions(text: string): readonly StepCondition[] | null {
   const parts = parseConditions(text, parseLessonForm);
-  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary('what' in part ? part.what : part))) {
-    return null;
-  }
+  if (parts === null || !parts.every(isLasting)) return null;
 
   const texts = splitConditions(text);
   const linked: StepCondition[] = [];
@@ -66,8 +73,15 @@ export function parseStepConditions(text: string): readonly StepCondition[] | nu
   return linked;
 }
 
+function isLasting(part: StepCondition): boolean {
+  return part.is === 'past' || part.is === 'verdict' || !isMomentary('what' in part ? part.what : part);
+}
+
 /** Parses the forms that only lessons have. */
 export function parseLessonForm(text: string): LessonForm | null {
+  const verdict = VERDICTS.find((each) => each === text.trim());
+  if (verdict !== undefined) return { is: 'verdict', verdict };
+
   // A client may be named "then".
   const plain = parseUnordered(text) ?? parseZnodes(text.trim());
   if (plain !== null) return plain;

@@ -10,7 +10,7 @@ import { conditionHolds } from './evaluate-condition.ts';
 /** State of the run. `bound` maps the names given by a lesson or the script to nodes. */
 export interface RunContext {
   readonly ensemble: Ensemble;
-  readonly monitor: Pick<ScenarioChecker, 'checker' | 'outcome'>;
+  readonly monitor: Pick<ScenarioChecker, 'checker' | 'outcome' | 'measurements'>;
   readonly bound: NameBindings;
 }
 

@@ -1,13 +1,15 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
 
+import type { ClientHistory } from '../../measurements/client-history.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
-import { bugsOfStep, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
+import { bugsOfStep, figureAt, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { parseConditions } from '../../scenario/run-condition.ts';
 import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts';
 import { openRun, type RunOptions } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { advanceSimulation, openWithCheckpoints, type AdvanceLimits } from '../simulation.ts';
+import { drawnHistory, historyStart } from './drawn-history.ts';
 import { bindBeatNames } from './evaluate-beat.ts';
 import { correctAnswerIndex, describeWait, setupStep, type StepHost } from './play-step.ts';
 import { findSampleProblem, playSampleAnswers, type SampleResult } from './sample-answers.ts';
@@ -22,6 +24,8 @@ export interface StepResult {
   readonly problem: string | null;
   /** How a challenge's `wrong` and `right` answers fared. */
   readonly samples?: readonly SampleResult[];
+  /** The history that a question or a challenge draws. */
+  readonly history?: ClientHistory;
   /** For a step that failed, the options that repeat the lesson's run to where it stopped. */
   readonly replay?: RunOptions & { readonly untilUs: number };
 }
@@ -48,6 +52,7 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
     simulation: openWithCheckpoints(openRun(scenario, options), CHECKPOINT_SPACING),
     time: 0,
     bound: [],
+    drawnFrom: 0,
     begun: [],
   };
 
@@ -71,6 +76,7 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
 }
 
 function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
+  const { beats = [] } = run.scenario.document;
   if (beat.rewind !== undefined) repeatRun(run, { until: Infinity, events: run.begun[beat.rewind - 1] ?? 0 });
   if (beat.rewind !== undefined && typeof beat.bugs !== 'boolean') dropScheduledActions(run.simulation);
   const mutations = bugsOfStep(beat, run.scenario.document.mutations ?? []);
@@ -85,6 +91,7 @@ function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
   if (setupProblem !== null) return { answer: null, problem: `its setup ${setupProblem}` };
 
   run.begun.push(run.simulation.ensemble.world.events);
+  run.drawnFrom = historyStart(beats, run.begun);
   run.bound = bindBeatNames(run.simulation.ensemble, beat, run.bound);
   const host = hostOf(run, beat);
   const samples = playSampleAnswers(host);
@@ -94,10 +101,12 @@ function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
   }
 
   const answer = listLessonAnswers(beat)[correctAnswerIndex(host)]?.text ?? null;
+  const isJudged = figureAt(beats, run.begun.length - 1) === 'history' && (beat.ask ?? beat.goal) !== undefined;
   return {
     answer,
     problem: beat.ask !== undefined && answer === null ? describeWrongAnswers(host) : findSampleProblem(samples),
     samples,
+    ...(isJudged && { history: drawnHistory(host.context(), run.drawnFrom) }),
   };
 }
 

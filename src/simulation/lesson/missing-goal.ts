@@ -16,6 +16,7 @@ import { clientFacts } from '../conditions/client-state.ts';
 import { serversOf } from '../conditions/evaluate-condition.ts';
 import type { RunContext } from '../conditions/run-conditions.ts';
 import { dataAt, existingPaths } from '../conditions/znode-facts.ts';
+import { describeVerdict } from './drawn-history.ts';
 import type { LastCommand, StepHistory } from './step-history.ts';
 
 const ROLES = {
@@ -29,7 +30,7 @@ const ROLES = {
 export function describeMissingGoal(history: StepHistory, context: RunContext, unmet: StepCondition): string {
   const { ensemble } = context;
   return [
-    describeUnmet(context, unmet),
+    describeUnmet(history, context, unmet),
     describeMissingQuorum(ensemble),
     describeClientProblem(history, context, unmet),
   ]
@@ -37,7 +38,9 @@ export function describeMissingGoal(history: StepHistory, context: RunContext, u
     .join('; ');
 }
 
-function describeUnmet({ ensemble, bound }: RunContext, unmet: StepCondition): string {
+function describeUnmet({ drawnFrom }: StepHistory, context: RunContext, unmet: StepCondition): string {
+  const { ensemble, bound } = context;
+  if (unmet.is === 'verdict') return describeVerdict(context, drawnFrom);
   if (
     unmet.is === 'past' ||
     unmet.is === 'not' ||

@@ -24,6 +24,7 @@ import { type RunContext } from '../conditions/run-conditions.ts';
 import { awaitsShutdown } from '../conditions/shutdown.ts';
 import { parseScriptLine } from '../parse-line.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
+import { describeVerdict } from './drawn-history.ts';
 import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
 
 /** The run in which a step plays. It keeps the step's history up to date. */
@@ -178,6 +179,7 @@ export function describeUnmet(
   const state = context();
   const describeActual = (part: StepCondition): string | undefined => {
     if (part.is === 'past') return part.what.is === 'got' ? describeReceived?.(part.what.client) : undefined;
+    if (part.is === 'verdict') return describeVerdict(state, history.drawnFrom);
     if (part.is === 'not' || part.is === 'violated') return undefined;
     return describeActualState(state.ensemble, part.is === 'znodes' ? part.what : part, state.bound);
   };

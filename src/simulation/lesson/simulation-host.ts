@@ -13,6 +13,8 @@ export interface HostedRun {
   simulation: ScenarioSimulation;
   time: number;
   bound: NameBindings;
+  /** The event after which the history in the figure begins. */
+  drawnFrom: number;
 }
 
 /** Limit for one step. It ends a run in which time doesn't advance. */
@@ -23,7 +25,10 @@ export function hostStep(run: HostedRun, beat: LessonBeat, earlier?: StepHistory
   const { simulation, bound } = run;
   const { ensemble, monitor } = simulation;
   const context = { ensemble, monitor, bound };
-  const history = earlier === undefined ? beginStepHistory(beat, context) : { ...earlier, seen: new Set(earlier.seen) };
+  const history =
+    earlier === undefined
+      ? beginStepHistory(beat, context, run.drawnFrom)
+      : { ...earlier, seen: new Set(earlier.seen) };
   simulation.onEvent = () => observeStepEvent(history, context);
   return {
     history,
@@ -49,7 +54,7 @@ export function branchRun(host: StepHost, event = currentEvent(host), time = hos
   const simulation = branchSimulation(host.simulation(), event);
   // A condition may depend on notes that only a traced run records.
   simulation.ensemble.world.traced = true;
-  return { simulation, time, bound: host.context().bound };
+  return { simulation, time, bound: host.context().bound, drawnFrom: host.history.drawnFrom };
 }
 
 export function beforeLines({ history, now }: StepHost): StepPosition {

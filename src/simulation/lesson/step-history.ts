@@ -4,6 +4,7 @@ import { notesOf } from '../../actions/note.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { parseDuration } from '../../base/duration.ts';
 import { pluralize } from '../../base/english.ts';
+import { judgeHistory } from '../../measurements/client-history.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
@@ -19,6 +20,7 @@ import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
 import { znodesConditionHolds } from './compare-znodes.ts';
+import { drawnHistory } from './drawn-history.ts';
 import { isReceipt } from './receipts.ts';
 
 /** Why a challenge can no longer be solved. */
@@ -47,6 +49,8 @@ export interface StepHistory {
   readonly losses: readonly DescribedCondition[];
   /** The event at which the step began. */
   readonly from: number;
+  /** The event after which the history in its figure begins. */
+  readonly drawnFrom: number;
   /** The step's conditions, by their text. */
   readonly conditions: ReadonlyMap<string, readonly StepCondition[]>;
   readonly watched: readonly PastCondition[];
@@ -63,7 +67,7 @@ export interface StepHistory {
   lastCommands: readonly LastCommand[];
 }
 
-export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHistory {
+export function beginStepHistory(beat: LessonBeat, context: RunContext, drawnFrom: number): StepHistory {
   const [goals, losses] = [listGoals(beat), listLosses(beat)];
   const texts = [
     beat.until,
@@ -80,8 +84,9 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
 
   const watched = [...conditions.values()].flat().filter((each) => each.is === 'past');
   const { now, events } = context.ensemble.world;
-  const history = { beat, goals, losses, conditions, watched, from: events, startedAt: now, seen: new Set<string>() };
-  return observeState({ ...history, heldSince: null, loss: null, moves: 0, lastCommands: [] }, context, false);
+  const history = { beat, goals, losses, conditions, watched, from: events, drawnFrom, startedAt: now };
+  const progress = { seen: new Set<string>(), heldSince: null, loss: null, moves: 0, lastCommands: [] };
+  return observeState({ ...history, ...progress }, context, false);
 }
 
 /** Call this after each event of the step. */
@@ -138,7 +143,8 @@ export function stepConditionHolds(history: StepHistory, context: RunContext, te
   return history.conditions.get(text)?.every((part) => partHolds(history, context, part)) === true;
 }
 
-export function partHolds({ seen }: StepHistory, context: RunContext, part: StepCondition): boolean {
+export function partHolds({ seen, drawnFrom }: StepHistory, context: RunContext, part: StepCondition): boolean {
+  if (part.is === 'verdict') return judgeHistory(drawnHistory(context, drawnFrom)) === part.verdict;
   if (part.is === 'znodes') return znodesConditionHolds(context, part);
   if (part.is === 'not') return !runConditionHolds(context, part.what);
   return part.is === 'past' ? seen.has(part.key) !== part.not : runConditionHolds(context, part);

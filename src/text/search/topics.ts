@@ -188,6 +188,7 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     log: ['Refusing session request for client'],
     about: ['I-MONO', 'basics/stale-read', 'basics/client-moves', 'failures/stale-sync', 'services/naming'],
   },
+  { words: ['linearizable history', 'linearizable read'], about: ['pitfalls/treating-a-read-as-current'] },
   {
     words: ['power outage', 'power failure', 'blackout'],
     about: ['failures/power-loss-of-all', 'bugs/fsync-lies', 'bugs/ack-before-fsync'],

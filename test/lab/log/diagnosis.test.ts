@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeNonLinearizableReply, describeMissingTimers } from '../../../src/lab/replicated-log/diagnosis.ts';
-import type { ClientCall } from '../../../src/lab/replicated-log/linearizability.ts';
-import type { RunEntry } from '../../../src/lab/replicated-log/state.ts';
+import type { ClientCall, RunEntry } from '../../../src/lab/replicated-log/state.ts';
 
 const append: ClientCall = { client: 2, op: 'append', key: 'x', value: 'c6 ', from: 1, to: 2, answer: null, entry: 0 };
 const textFor = (answer: string, ...writes: ClientCall[]): string =>

@@ -1,5 +1,5 @@
 /** The grade of a lab's program: the points, the one thing to fix, and every test behind a fold. */
-import { useEffect, useState, type ReactElement } from 'react';
+import { lazy, Suspense, useEffect, useState, type ReactElement } from 'react';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { isFileRejected, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
 import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
@@ -21,6 +21,8 @@ import { nameMistake, nameRetry, nameTest } from './test-names.ts';
 import { listCallSteps } from '../../../src/lab/listed-steps.ts';
 import { FailureSteps } from './FailureSteps.tsx';
 import { listShownFailures, type ShownFailure } from './shown-failures.ts';
+
+const FailureHistory = lazy(async () => ({ default: (await import('./FailureHistory.tsx')).FailureHistory }));
 
 interface Props {
   readonly lab: LoadedLab;
@@ -90,6 +92,7 @@ function Verdict({ lab, grade }: Props): ReactElement {
         </div>
         <RetryOutcome grade={grade} />
         <FailureText lab={lab} grade={grade} failure={first} />
+        <RequestHistory mark={mark} />
         {/* The steps explain the mistake, while the picture shows only its result. */}
         {steps.length === 0 ? (
           picture
@@ -121,6 +124,10 @@ function FailureText({
       <Reasons mark={mark} why={mainReasons(mark)} />
     </div>
   );
+}
+
+function RequestHistory({ mark: { history } }: { readonly mark: GradedItem }): ReactElement {
+  return <Suspense fallback={null}>{history !== undefined && <FailureHistory calls={history} />}</Suspense>;
 }
 
 function Points({ lab, grade: { marks, source } }: Props): ReactElement {
@@ -170,6 +177,7 @@ function AllTests({ lab, grade }: Props): ReactElement | null {
               <Reasons mark={mark} why={mark.why} />
               {/* The workbench doesn't show the items above this one, so it gets the error spelled out. */}
               <OpenRunButton lab={lab} grade={grade} mark={marks[i] ?? mark} />
+              <RequestHistory mark={mark} />
               <Output mark={mark} />
               <FoldedStory mark={mark} />
             </li>

@@ -1,5 +1,6 @@
 /** A lesson: its text beside the stage, and the timeline below them. */
 import { useEffect, useRef, type ReactElement } from 'react';
+import { showsOnlyClients } from '../../../src/scenario/lesson/beats.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { isAutomaticBeat } from '../../run/first-beat.ts';
 import { leaveLesson } from '../../run/lesson.ts';
@@ -48,7 +49,7 @@ export function LessonPage({
   const beat = substituteNames(written, progress, run);
   const besides = listWithheld(beat, isPastQuestion(progress)).includes('panes') ? [] : sidePanesOf(beat);
   const hasScissors = beat.isGoal && beat.figure === 'servers' && allowsLinks(beat);
-  const isAboutClients = beat.figure === 'clients';
+  const isAboutClients = showsOnlyClients(beat.figure);
   const hasConsoleBelow = isAboutClients && !isNarrow && besides.join() === 'console';
   const hasManyLanes =
     !isAboutClients && beat.figure !== 'handshake' && run.nodes.filter(({ kind }) => kind === 'server').length > 3;
@@ -99,7 +100,7 @@ function isRunWatched(state: State): boolean {
 
 /** A handshake is its own timeline. */
 function BelowStage({ progress, beat: { figure } }: LessonStepProps): ReactElement {
-  if (figure === 'clients') return <StepBar progress={progress} />;
+  if (showsOnlyClients(figure)) return <StepBar progress={progress} />;
   if (figure !== 'handshake') return <TimelineLanes />;
 
   return (

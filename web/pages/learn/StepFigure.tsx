@@ -1,8 +1,8 @@
 /**
- * The stage of a step that's about a handshake, logs, a snapshot, or sites: one pane or figure, and the clients that it
- * points at.
+ * The stage of a step that's about a handshake, a history, logs, a snapshot, or sites: one pane or figure, and the
+ * clients that it points at.
  */
-import type { ComponentProps, ReactElement } from 'react';
+import { lazy, Suspense, type ComponentProps, type ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import type { BeatInfo } from '../../protocol/protocol.ts';
 import { ClientRow } from '../../robots/ClientRow.tsx';
@@ -12,6 +12,10 @@ import { DIAGRAM_TEXT } from '../../text/lesson-stage.ts';
 import { HandshakeFigure } from './handshake/HandshakeFigure.tsx';
 import type { PaneView } from './LessonPanes.tsx';
 import './step-figure.css';
+
+const StepHistoryFigure = lazy(async () => ({
+  default: (await import('./history/StepHistoryFigure.tsx')).StepHistoryFigure,
+}));
 
 interface Props extends Omit<ComponentProps<typeof ClientRow>, 'clients'> {
   readonly beat: BeatInfo;
@@ -30,6 +34,7 @@ export function StepFigure({ beat, viewModel: { servers, clients }, Pane, answer
       {beat.figure === 'handshake' && (
         <HandshakeFigure servers={servers} answers={answers} focus={row.focus} buttonOf={row.buttonOf} />
       )}
+      <Suspense fallback={null}>{beat.figure === 'history' && <StepHistoryFigure />}</Suspense>
       {beat.figure === 'snapshot' && server !== undefined && <SnapshotFigure server={server} />}
       {pane !== null && (
         <div className="pane-body">

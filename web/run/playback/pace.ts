@@ -2,7 +2,7 @@
  * Chooses the playback speed from moment to moment: the selected speed while messages are visible, and fast-forward in
  * between.
  */
-import type { StepFigure } from '../../../src/scenario/lesson/beats.ts';
+import { showsOnlyClients, type StepFigure } from '../../../src/scenario/lesson/beats.ts';
 import type { Cursor } from '../../../src/view/frame.ts';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import type { MessageViewModel } from '../../../src/view/stage/messages.ts';
@@ -59,7 +59,7 @@ export function advancePlayback(
   const time = pace > speed ? Math.max(shown, Math.min(timeAt(pace), cursor.nextAt ?? shown)) : timeAt(speed);
 
   // A figure of the clients has no reason to stop at every heartbeat, so a wait speeds up until it runs in real time.
-  const waitPace = figure === 'clients' ? Math.min(REAL_TIME, (shown - actedAt) / RAMP_SECONDS) : 0;
+  const waitPace = showsOnlyClients(figure) ? Math.min(REAL_TIME, (shown - actedAt) / RAMP_SECONDS) : 0;
   return { time: Math.max(time, timeAt(waitPace)), isFast: pace > speed };
 }
 
@@ -77,8 +77,9 @@ export function shouldHoldPlayback(
   figure: StepFigure | undefined,
   now: number,
 ): boolean {
-  const writes =
-    figure === 'clients' ? [] : servers.map(({ entries }) => entries.map(({ zxid, state }) => zxid + state));
+  const writes = showsOnlyClients(figure)
+    ? []
+    : servers.map(({ entries }) => entries.map(({ zxid, state }) => zxid + state));
   const epochs = figure === 'handshake' ? servers.map(({ acceptedEpoch, epoch }) => [acceptedEpoch, epoch]) : [];
   const evidence = JSON.stringify([writes, epochs, clients.map(({ news }) => news.at(-1)?.event)]);
   if (evidence !== last.evidence) last = { evidence, since: now };

@@ -1,6 +1,6 @@
 /** Rebuilds the clients' requests from a trace. */
 
-import type { ClientCall } from '../../replicated-log/linearizability.ts';
+import type { ClientCall } from '../../replicated-log/state.ts';
 import { actionsOf, type History, type Moment } from './history.ts';
 
 export interface TracedRequest extends ClientCall {

@@ -1,8 +1,8 @@
 /** Explains a reply that no order of the requests allows. */
 
 import { joinWithAnd } from '../../../base/english.ts';
+import { firstNonLinearizableCall } from '../../../properties/history/linearizability.ts';
 import { diagnoseRead } from '../../replicated-log/diagnosis.ts';
-import { firstNonLinearizableCall } from '../../replicated-log/linearizability.ts';
 import { entryCommand, writesIn } from '../payloads.ts';
 import { trackEntry } from './copies.ts';
 import { senderOf } from './elections.ts';

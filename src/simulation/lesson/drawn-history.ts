@@ -1,0 +1,31 @@
+/** Which requests a step with `figure: history` draws and judges, and when it may show the verdict. */
+
+import { makeNameLookup } from '../../ensemble/names.ts';
+import { historySince, judgeHistory, type ClientHistory } from '../../measurements/client-history.ts';
+import type { LessonBeat } from '../../scenario/document.ts';
+import type { RunContext } from '../conditions/run-conditions.ts';
+
+/** Returns the event after which the history begins. `begun` holds the first event of each step so far. */
+export function historyStart(beats: readonly LessonBeat[], begun: readonly number[]): number {
+  const first = beats.slice(0, begun.length).findLastIndex(({ figure }) => figure === 'history');
+  // A later step may have rewound the run.
+  return Math.min(...begun.slice(first));
+}
+
+export function drawnHistory({ ensemble, monitor }: Omit<RunContext, 'bound'>, since: number): ClientHistory {
+  return historySince(monitor.measurements.callNotes ?? [], since, makeNameLookup(ensemble).node);
+}
+
+/** Whether the verdict would give away an answer, in the step at `index` or in a later one with the same history. */
+export function isQuestionAhead(beats: readonly LessonBeat[], index: number, isOver: boolean): boolean {
+  const nextFigure = beats.findIndex(({ figure }, i) => i > index && figure !== undefined);
+  const ahead = beats.slice(isOver ? index + 1 : index, nextFigure === -1 ? beats.length : nextFigure);
+  return ahead.some(({ ask }) => ask !== undefined);
+}
+
+/** Returns what the checker says, for a condition that expected something else. */
+export function describeVerdict(context: RunContext, since: number): string {
+  const history = drawnHistory(context, since);
+  const reason = history.notJudged === null ? '' : `, because ${history.notJudged}`;
+  return `the history is ${judgeHistory(history)}${reason}`;
+}

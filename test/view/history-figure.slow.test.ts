@@ -1,0 +1,142 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { findOrder, firstNonLinearizableCall, type HistoryCall } from '../../src/properties/history/linearizability.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
+import { isQuestionAhead } from '../../src/simulation/lesson/drawn-history.ts';
+import { labHistory } from '../../src/view/history/counterexample.ts';
+import { historyFigure } from '../../src/view/history/figure.ts';
+
+/** A client's requests may overlap, and it may go on after one without an answer. No two times are equal. */
+const histories = fc
+  .array(
+    fc.record({
+      client: fc.nat(2),
+      op: fc.constantFrom('get', 'get', 'put', 'append'),
+      value: fc.constantFrom('a', 'b'),
+      answer: fc.constantFrom('', 'a', 'b', 'ab'),
+      start: fc.nat(6),
+      length: fc.constantFrom(0, 0, 1, 3, Infinity),
+    }),
+    { minLength: 1, maxLength: 5 },
+  )
+  .map((drafts) =>
+    drafts.map(({ client, op, value, answer, start, length }, i): HistoryCall => {
+      const [from, to] = [20 * start + 2 * i, 20 * (start + length) + 2 * i + 1];
+      return { client, op, key: 'x', value, from, to, answer: op === 'get' && to !== Infinity ? answer : null };
+    }),
+  );
+
+function explains(order: readonly HistoryCall[], calls: readonly HistoryCall[]): boolean {
+  let value = '';
+  for (const [i, call] of order.entries()) {
+    if (order.slice(i + 1).some(({ to }) => to < call.from)) return false;
+    if (call.answer !== null && call.answer !== value) return false;
+    if (call.op !== 'get') value = call.op === 'put' ? call.value : value + call.value;
+  }
+  return calls.every((call) => call.to === Infinity || order.includes(call));
+}
+
+/** Tries every order of every subset. */
+function hasOrder(calls: readonly HistoryCall[], begun: readonly HistoryCall[] = []): boolean {
+  return explains(begun, calls) || calls.some((call) => !begun.includes(call) && hasOrder(calls, [...begun, call]));
+}
+
+test('the checker agrees with brute force, and the dots lie in their bars in an order that explains every reply', () => {
+  const property = fc.property(histories, (plain) => {
+    const calls = plain.map((call, i) => {
+      const reply = call.to === Infinity ? null : '';
+      return { ...call, name: `c${call.client}`, command: String(i), reply, endedAt: call.to };
+    });
+    const order = findOrder(calls);
+    const bars = historyFigure({ calls, starts: [], notJudged: null }, true).rows.flatMap((row) => row.bars);
+    if (order === null) return !hasOrder(calls) && bars.filter(({ mark }) => mark === 'unexplained').length === 1;
+
+    const dotted = bars.filter(({ dot }) => dot !== null).sort((a, b) => a.dot!.at - b.dot!.at);
+    const drawnOrder = dotted.map(({ label }) => calls[Number.parseInt(label)]!);
+    const areInside = dotted.every(({ dot, from, to }) => dot!.at > from && dot!.at < (to ?? Infinity));
+    return explains(order, calls) && explains(drawnOrder, calls) && areInside;
+  });
+  fc.assert(property, { numRuns: 400 });
+});
+
+test("lab 7's excerpt has no order either, and blames the same reply", () => {
+  const property = fc.property(histories, (calls) => {
+    const excerpt = labHistory(calls)?.calls;
+    if (excerpt === undefined) return hasOrder(calls);
+    return !hasOrder(excerpt) && firstNonLinearizableCall(excerpt)?.from === firstNonLinearizableCall(calls)?.from;
+  });
+  fc.assert(property, { numRuns: 200 });
+});
+
+test("lab 7's excerpt leaves out requests that don't matter, but keeps a write that the read shows", () => {
+  const call = (op: HistoryCall['op'], value: string, from: number): HistoryCall => {
+    return { client: 0, op, key: 'x', value, from, to: from + 1, answer: op === 'get' ? value : null };
+  };
+  const calls = [
+    call('put', 'a', 0),
+    call('get', 'a', 2),
+    call('put', 'b', 4),
+    call('put', 'c', 6),
+    call('get', 'b', 8),
+  ];
+  expect(labHistory(calls)?.calls.map(({ from }) => from)).toEqual([4, 6, 8]);
+});
+
+const QUESTION = 'ask: Is it?, answers: { Yes: linearizable, No: not linearizable }';
+
+function playLesson(...beats: string[]) {
+  const text = `
+clients: [{ name: alice, servers: s3 }, { name: bob, servers: s1 }]
+script: [until: all serving, alice: create /x 7, until: /x exists on all, until: bob is connected]
+begin: /x exists on all && alice is idle && bob is connected
+beats: [${beats.map((beat) => `{ say: Step., ${beat} }`).join(', ')}]`;
+  return [...checkLesson(parseScenario(text, 'own.yaml'), {})];
+}
+
+test("a stale read counts until the next history begins, which starts from the earlier write's value", () => {
+  const stale = 'do: [delay: { type: COMMIT, to: s1, by: 50ms }, alice: set /x 8, wait: 20ms, bob: get /x], until: 1s';
+  const steps = playLesson(
+    `figure: history, ${stale}`,
+    `do: { bob: get /x }, until: 1s, ${QUESTION}`,
+    `figure: history, do: [bob: sync /x, bob: get /x], until: 1s, ${QUESTION}`,
+  );
+  expect(steps.map(({ answer }) => answer)).toEqual([null, 'No', 'Yes']);
+  expect(historyFigure(steps[1]!.history!, true).verdict?.why).toBe(
+    "No order explains bob's get /x → 7, which began after alice's set /x 8 had finished.",
+  );
+  expect(historyFigure(steps[2]!.history!, false)).toMatchObject({ premise: 'At first, /x holds 8.', verdict: null });
+});
+
+test('a write that was still open when the history began is part of it', () => {
+  const steps = playLesson(
+    'do: [lose-reply: { client: alice, op: setData }, alice: set /x 8], until: alice got CONNECTIONLOSS',
+    `figure: history, do: [wait: 1s, bob: get /x], until: 1s, ${QUESTION}`,
+  );
+  expect(steps[1]).toMatchObject({ answer: 'Yes', history: { calls: [{ to: Infinity }, { answer: '8' }] } });
+});
+
+test.for([
+  ['alice: delete /x', 'and not delete /x'],
+  ['alice: set -v 0 /x 8', 'and not set '],
+  ['alice: get /y', 'and not get /y → NONODE'],
+  ['alice: get /zookeeper', 'no earlier write settles what /zookeeper held'],
+  [Array(13).fill('alice: get /x').join(), 'it has 13 requests'],
+  ['workload: { clients: alice, do: get /x, rate: 200/s }', 'only the last 12 are drawn'],
+  ['wait: 1ms', 'no request was sent'],
+])('a history is not judged after %s', ([lines, reason]) => {
+  const [step] = playLesson(`figure: history, do: [${lines}], until: 100ms, ${QUESTION}`);
+  expect(step?.problem).toContain('the history is not judged, because ');
+  expect(step?.problem).toContain(reason);
+});
+
+test('a verdict needs a history in the figure', () => {
+  expect(() => playLesson(QUESTION)).toThrow('Add "figure: history"');
+});
+
+test('the verdict waits for the last question about the same history', () => {
+  const first = { say: '', figure: 'history' } as const;
+  const beats = [first, { say: '', ask: '?' }, first, { ...first, ask: '?' }];
+  expect([0, 1, 2].map((i) => isQuestionAhead(beats, i, false))).toEqual([true, true, false]);
+  expect([0, 1, 2].map((i) => isQuestionAhead(beats, i, true))).toEqual([true, false, false]);
+});
