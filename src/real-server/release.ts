@@ -36,7 +36,7 @@ export function detectRelease(classPath: string): ZooKeeperRelease {
   );
   if (error !== undefined) {
     throw new SetupError(
-      `couldn't run Java (${error.message}). Install Java 11 or later, and set JAVA_HOME or put \`java\` on the PATH.`,
+      `couldn't run Java (${error.message}). Install Java 11 or later, so that \`java\` is in $JAVA_HOME/bin or on the PATH.`,
     );
   }
   return parseVersionOutput(`${stdout}\n${stderr}`, classPath);

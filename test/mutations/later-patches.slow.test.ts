@@ -127,3 +127,7 @@ test('the library and a served ensemble take it too', async () => {
     await served.stop();
   }
 });
+
+test('3.10 without a patch number gets a suggestion that works', async () => {
+  expect((await zablab(['releases', '3.10'])).err).toContain('did you mean 3.10.0?');
+});

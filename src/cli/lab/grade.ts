@@ -154,7 +154,9 @@ function writeExports(report: GradingReportJson, { labs, guessed, bugsOf }: Expo
 function describeUnwrittenExports(flags: LabGradeFlags): string {
   const paths = EXPORT_FLAGS.flatMap((flag) => flags[flag] ?? []);
   if (paths.length === 0) return '';
-  return `Grading was interrupted, so nothing was written to ${escapeControlChars(joinWithAnd(paths))}.\n`;
+
+  const advice = flags.out === undefined ? '' : ' Run the same command again to grade the rest.';
+  return `Grading was interrupted, so nothing was written to ${escapeControlChars(joinWithAnd(paths))}.${advice}\n`;
 }
 
 function openPractice(
