@@ -62,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
       await marked(page).getByText('bob sends').waitFor();
       await advance(page, 6);
       await marked(page).getByText('That’s stale').waitFor();
-      expect(await page.locator('.timeline-caption').textContent()).toMatch(/^s3 leads/);
+      expect(await page.locator('.timeline-caption').textContent()).toBe('s3 leads.');
       await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
       await openPanel(page, 'Logs');
       await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();

@@ -39,6 +39,7 @@ interface CaptionSource {
 export const CAPTION_TEXT = {
   start: 'Press Play to start the run.',
   paused: 'The run is paused, so press Next or Play.',
+  leads: (leader: string): string => `${leader} leads.`,
   lossy: 'The network is losing packets, so messages can be late while they’re sent again.',
   scriptEnded: 'The run has played out. Click a server to break something, or press Play.',
   quiet: (us: number): string => `Nothing new for ${Math.round(us / 1e6)} s.`,

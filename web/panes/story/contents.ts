@@ -59,10 +59,19 @@ export function captionBesideStory(state: State): string {
   const hint = caption.endsWith(CAPTION_TEXT.paused) ? CAPTION_TEXT.paused : '';
   const untold = caption.slice(marked.length, caption.length - hint.length).trim();
 
-  const present = statusCaptions(state)[0].text;
-  const needsPresent = untold === '' || (isPausedAfterClicks(state) && !untold.includes(present));
+  const present = stateAtStep(state);
+  const needsPresent = untold === '' || (isPausedAfterClicks(state) && !untold.includes(statusCaptions(state)[0].text));
   const sentences = [untold, needsPresent ? present : '', marked === caption ? '' : hint];
   return sentences.filter((sentence) => sentence !== '').join(' ');
+}
+
+/** Returns the state. Among a request's steps, servers may be a write apart, so it doesn't say that they're in sync. */
+function stateAtStep(state: State): string {
+  const { condition, progress } = state.live;
+  const topic = progress.current?.sequence.topic;
+  const isAtRequest = topic === 'request' || topic === 'watch';
+  const isHealthy = condition.kind === 'working' && condition.absent.length === 0;
+  return isAtRequest && isHealthy ? CAPTION_TEXT.leads(condition.leader) : statusCaptions(state)[0].text;
 }
 
 /** Returns whether the user is looking at what their own actions did, with room for the state after a step's sentence. */
