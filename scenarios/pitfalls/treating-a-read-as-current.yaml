@@ -74,7 +74,7 @@ beats:
     until: carol got 7 from get /a && alice got ok from set /a
   - say: >
       Carol's read overlaps Alice's write.
-      She got the old value. Try to place the two dots, using only what the clients saw.
+      She got the old value. Imagine where the two dots could go, using only what the clients saw.
     ask: Is this history linearizable?
     answers:
       Yes, it's linearizable:
@@ -88,8 +88,8 @@ beats:
       Only a request that ends before another begins must come first.
   - say: >
       Now Carol's server lags.
-      Alice will write to another znode, and its commit will be slow to reach s1. Carol will wait until Alice has her
-      reply.
+      Alice will write to another znode, and its commit will be slow to reach s1, which is Carol's server. Carol will
+      wait until Alice has her reply.
     figure: history
     until: carol got 7 from get /b
   - say: >
@@ -122,14 +122,14 @@ beats:
         why: Each read would be fine alone, but the write has only one dot. It can't be both before Bob's and after Carol's.
       No, it isn't:
         when: not linearizable
-        why: Bob read 8, so the write's dot comes before his. Carol began later, so she should have read 8 too.
+        why: Bob read 8, so the write's dot comes before his. Carol began after he had finished, so she should have read 8 too.
     after: >
       ZooKeeper allows this too.
       Bob and Carol have different sessions, so what he has seen doesn't limit what she sees.
   - say: >
       Alice loses her connection.
-      Her next write will end in CONNECTIONLOSS, so she won't know whether it happened. Its bar therefore has no right
-      end, and goes on as a dashed line.
+      Her next write will end in CONNECTIONLOSS, so she won't know whether it happened. Her bar therefore goes on
+      after the error, as a dashed line.
     figure: history
     until: carol got 8 from get /d
   - say: >
@@ -168,10 +168,11 @@ beats:
       the same, but not under a deposed leader.
   - say: >
       What does ZooKeeper rule out?
-      Bob will read 8, and then try to move to s1, which still has 7. It will turn him away.
+      Bob will read 8, and then try to move to s1, which still has 7. Could his second read return 7? No: s1 will turn him
+      away, so he'll read 8 again.
     figure: history
     until: bob got 8 from get /f && once s1 noted connect-refused-newer-zxid && then bob got 8 from get /f
     after: >
       A session's own reads never go backward.
-      Once a session has read or written a value, it sees that write and all earlier ones, on every znode. So Carol can
-      read 7 after Bob has read 8, but Bob can't.
+      Once a session has read or written a value, it sees that write and all earlier ones, on every znode. So another
+      client could now read 7, but Bob can't.

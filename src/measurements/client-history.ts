@@ -69,13 +69,17 @@ export function historySince(
     notes.length >= CALL_NOTES_MAX && 'the run has too many requests',
     drawn.length === 0 && 'no request was sent since the last step with "figure: history" began',
     drawn.length > REQUESTS_MAX && `it has ${drawn.length} requests, and only the last ${REQUESTS_MAX} are drawn`,
-    lacking !== undefined && `the checker knows only plain get, set, and sync, and not ${describeRequest(lacking)}`,
+    lacking !== undefined && describeUnmodeled(lacking),
     unknown !== undefined && `no earlier write settles what ${unknown.key} held at first`,
   ];
 
+  // The first values say nothing about the moment at which the last few requests began.
+  const starts = pasts.flatMap(({ key, value }) =>
+    value === null || drawn.length > REQUESTS_MAX ? [] : [{ key, value }],
+  );
   return {
     calls: drawn.slice(-REQUESTS_MAX).map((request) => toCall(request, nameOf(request.node))),
-    starts: pasts.flatMap(({ key, value }) => (value === null ? [] : [{ key, value }])),
+    starts,
     notJudged: problems.find((problem) => problem !== false) ?? null,
   };
 }
@@ -178,9 +182,11 @@ function toCall(request: Request, name: string): LabeledCall {
   };
 }
 
-function describeRequest(request: Request): string {
+function describeUnmodeled(request: Request): string {
   const command = operationText(request.operation);
-  return isRefused(request) ? `${command} → ${replyText(request)}` : command;
+  return isRefused(request)
+    ? `the checker knows no rejected requests, such as ${command} → ${replyText(request)}`
+    : `the checker knows only get, sync, and set without a version, and not ${command}`;
 }
 
 /** Returns the reply without its version, which the checker doesn't judge. */

@@ -5,6 +5,7 @@ import { replacePathNames } from '../actions/named-paths.ts';
 import { formatServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
 import { SERVER_STATE_NAMES } from '../actions/server-states.ts';
 import { parseDuration } from '../base/duration.ts';
+import { closestMatch } from '../base/text.ts';
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { NOTE_TYPES } from '../text/narration/narrate.ts';
@@ -31,7 +32,7 @@ import type { NoteMatch } from './document.ts';
 import { withoutStrayDollars } from './dollar-names.ts';
 import { entryText } from './error-with-fix.ts';
 import { InputError, nearestName } from './input-error.ts';
-import { parseLessonForm, parseStepConditions } from './lesson/step-condition.ts';
+import { parseLessonForm, parseStepConditions, VERDICTS } from './lesson/step-condition.ts';
 import {
   fail,
   checkKnownName,
@@ -51,6 +52,8 @@ import { parseThreshold } from './workloads/measurement-names.ts';
 export function checkState(text: string, scope: Scope): void {
   for (const part of splitConditions(text)) {
     const past = parseRunCondition(part) === null ? parseLessonForm(part) : null;
+    if (past === null && scope.drawsHistory === true) checkVerdictSpelling(part.trim(), scope);
+
     if (past?.is === 'verdict') checkHistoryIsDrawn(part, scope);
     else if (past?.what.is === 'got') checkClientRefs(past.what.client, scope);
     else checkConjunction(past?.key ?? part, scope);
@@ -58,6 +61,11 @@ export function checkState(text: string, scope: Scope): void {
   if (parseStepConditions(text) === null) {
     fail(scope, `"${text}" is true for only one event, but a lesson needs a condition that lasts`);
   }
+}
+
+function checkVerdictSpelling(text: string, scope: Scope): void {
+  const meant = parseRunCondition(text) === null ? closestMatch(text, VERDICTS) : null;
+  if (meant !== null) fail(scope, `unknown condition "${text}": did you mean ${meant}?`, { swap: [text, meant] });
 }
 
 function checkHistoryIsDrawn(verdict: string, scope: Scope): void {

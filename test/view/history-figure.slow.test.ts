@@ -119,7 +119,7 @@ test('a write that was still open when the history began is part of it', () => {
 test.for([
   ['alice: delete /x', 'and not delete /x'],
   ['alice: set -v 0 /x 8', 'and not set '],
-  ['alice: get /y', 'and not get /y → NONODE'],
+  ['alice: get /y', 'no rejected requests, such as get /y → NONODE'],
   ['alice: get /zookeeper', 'no earlier write settles what /zookeeper held'],
   [Array(13).fill('alice: get /x').join(), 'it has 13 requests'],
   ['workload: { clients: alice, do: get /x, rate: 200/s }', 'only the last 12 are drawn'],
@@ -128,6 +128,25 @@ test.for([
   const [step] = playLesson(`figure: history, do: [${lines}], until: 100ms, ${QUESTION}`);
   expect(step?.problem).toContain('the history is not judged, because ');
   expect(step?.problem).toContain(reason);
+});
+
+test.for(['bob: get /x', 'hold: { type: REPLY }, bob: get /x, wait: 1s'])(
+  "a question can't judge a history that ends with %s",
+  (lines) => {
+    const steps = playLesson(`figure: history, do: [alice: set /x 8, wait: 1s, ${lines}]`, QUESTION);
+    expect(steps[1]?.problem).toContain('Wait for it with "until: bob got ok"');
+  },
+);
+
+test('the verdict says which write it takes as not having happened', () => {
+  const lines = 'hold: { type: OP, client: alice }, alice: set /x 8, bob: get /x';
+  const [step] = playLesson(`figure: history, do: [${lines}], until: 1s, ${QUESTION}`);
+  expect(historyFigure(step!.history!, true).verdict?.why).toContain("It leaves out alice's set /x 8");
+});
+
+test('a misspelled verdict gets a suggestion', () => {
+  const question = QUESTION.replace('Yes: linearizable', 'Yes: linearisable');
+  expect(() => playLesson(`figure: history, ${question}`)).toThrow('did you mean linearizable?');
 });
 
 test('a verdict needs a history in the figure', () => {

@@ -52,7 +52,7 @@ interface VerdictCondition {
   readonly verdict: HistoryVerdict;
 }
 
-const VERDICTS: readonly HistoryVerdict[] = ['linearizable', 'not linearizable', 'not judged'];
+export const VERDICTS: readonly HistoryVerdict[] = ['linearizable', 'not linearizable', 'not judged'];
 
 type LessonForm = PastCondition | NegatedCondition | ZnodesCondition | VerdictCondition;
 

@@ -9,7 +9,7 @@ import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts
 import { openRun, type RunOptions } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { advanceSimulation, openWithCheckpoints, type AdvanceLimits } from '../simulation.ts';
-import { drawnHistory, historyStart } from './drawn-history.ts';
+import { drawnHistory, findUnfinishedRequest, historyStart } from './drawn-history.ts';
 import { bindBeatNames } from './evaluate-beat.ts';
 import { correctAnswerIndex, describeWait, setupStep, type StepHost } from './play-step.ts';
 import { findSampleProblem, playSampleAnswers, type SampleResult } from './sample-answers.ts';
@@ -102,12 +102,11 @@ function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
 
   const answer = listLessonAnswers(beat)[correctAnswerIndex(host)]?.text ?? null;
   const isJudged = figureAt(beats, run.begun.length - 1) === 'history' && (beat.ask ?? beat.goal) !== undefined;
-  return {
-    answer,
-    problem: beat.ask !== undefined && answer === null ? describeWrongAnswers(host) : findSampleProblem(samples),
-    samples,
-    ...(isJudged && { history: drawnHistory(host.context(), run.drawnFrom) }),
-  };
+  const flaw = beat.ask !== undefined && answer === null ? describeWrongAnswers(host) : findSampleProblem(samples);
+  if (!isJudged) return { answer, problem: flaw, samples };
+
+  const history = drawnHistory(host.context(), run.drawnFrom);
+  return { answer, problem: flaw ?? findUnfinishedRequest(host.context(), history), samples, history };
 }
 
 /** Runs again from the start, with the same actions. Those that lie beyond the limit stay scheduled. */

@@ -1,5 +1,6 @@
 /** Which requests a step with `figure: history` draws and judges, and when it may show the verdict. */
 
+import { notesOf } from '../../actions/note.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { historySince, judgeHistory, type ClientHistory } from '../../measurements/client-history.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
@@ -21,6 +22,17 @@ export function isQuestionAhead(beats: readonly LessonBeat[], index: number, isO
   const nextFigure = beats.findIndex(({ figure }, i) => i > index && figure !== undefined);
   const ahead = beats.slice(isOver ? index + 1 : index, nextFigure === -1 ? beats.length : nextFigure);
   return ahead.some(({ ask }) => ask !== undefined);
+}
+
+/** Returns a problem if the history is judged before its last request can count; null if it's complete. */
+export function findUnfinishedRequest({ ensemble }: RunContext, { calls }: ClientHistory): string | null {
+  const [unsent] = notesOf(ensemble.world.record).flatMap((note) =>
+    note.type === 'acted' && note.action.type === 'invoke' ? makeNameLookup(ensemble).node(note.action.node) : [],
+  );
+  const client = unsent ?? calls.find(({ op, reply }) => op === 'get' && reply === null)?.name;
+  if (client === undefined) return null;
+
+  return `its history is judged before ${client}'s last request has a reply. Wait for it with "until: ${client} got ok"`;
 }
 
 /** Returns what the checker says, for a condition that expected something else. */

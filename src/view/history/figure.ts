@@ -60,7 +60,7 @@ export function historyFigure(history: ClientHistory, showsVerdict: boolean): Hi
 
   const barOf = (call: LabeledCall): HistoryBar => ({
     label: labelOf(call),
-    isWrite: call.op !== 'get',
+    isWrite: call.op !== 'get' && call.key !== '',
     from: columnOf(columns, call),
     to: call.reply === null ? null : columns.findLastIndex((column) => column.call === call),
     isOpen: call.to === Infinity,
@@ -107,7 +107,13 @@ function solve(history: ClientHistory, columns: readonly Column[]): Solution {
     const dots = placeDots(checked, history.calls, columns);
     const order = [...dots.keys()].map(nameRequest).join(', then ');
     const why = order === '' ? 'No request has a reply yet.' : `One order explains every reply: ${order}.`;
-    return { dots, verdict: { title: 'Linearizable', why } };
+
+    const skipped = history.calls.filter((call) => call.op !== 'get' && !dots.has(call)).map(nameRequest);
+    const remark =
+      order === '' || skipped.length === 0
+        ? ''
+        : ` It leaves out ${joinWithAnd(skipped)}, which needn't have happened yet.`;
+    return { dots, verdict: { title: 'Linearizable', why: why + remark } };
   }
 
   const contradicted = findContradicted(checked, odd);
