@@ -95,7 +95,9 @@ suite('browser', findChromium(), (chromium) => {
       .poll(() => parcel.allTextContents())
       .toEqual([expect.stringMatching(/TRUNC go back to 1\.3 red\s+then NEWLEADER/)]);
 
-    expect(await server(page, 's3').locator('[data-look=uncommitted]').textContent()).toMatch(/(?:un|never )committed.*blue/);
+    expect(await server(page, 's3').locator('[data-look=uncommitted]').textContent()).toMatch(
+      /(?:un|never )committed.*blue/,
+    );
     expect(await accessibilityViolations(page, '.scene')).toEqual([]);
 
     await parcel.click();
