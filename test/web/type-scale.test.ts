@@ -13,6 +13,10 @@ test('stylesheets take their font sizes from the tokens, and use three weights',
       const sizes = ILLUSTRATIONS.test(path) ? [] : css.matchAll(/font(-size)?: (\d+ )?(clamp|[\d.]+px)/g);
       return [...sizes, ...css.matchAll(/font(-weight)?: (?![456]00)\d{3}/g)].map(([rule]) => `${path} ${rule}`);
     });
-  // A phone zooms in on a field with smaller text.
-  expect(strays).toEqual(['web/style/base.css font-size: 16px']);
+  expect(strays).toEqual([
+    // The caption has one line, so it shrinks between two tokens until its sentence fits.
+    'web/panes/timeline/timeline.css font: clamp',
+    // A phone zooms in on a field with smaller text.
+    'web/style/base.css font-size: 16px',
+  ]);
 });
