@@ -304,7 +304,9 @@ test('a loop is one state, which ends with its fault', () => {
     return statusCaptions(frameAt(session, NOTHING))[0].text;
   };
 
-  expect(captionAfter({ disk: { server: 's2', full: 'true' } })).toMatch(/^s2 is in a loop: .* its disk failed/);
+  expect(captionAfter({ disk: { server: 's2', full: 'true' } })).toMatch(
+    /^s3 leads\. s2 is in a loop: .* its disk failed/,
+  );
   expect(activeBranch(session).eventLog.keyEvents.filter(({ at }) => at > FAULT_AT).length).toBeLessThan(20);
   expect(captionAfter({ calm: 'all' })).toMatch(/^s3 leads/);
 });

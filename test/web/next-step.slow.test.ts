@@ -396,5 +396,5 @@ test('under packet loss, the caption keeps one subject', () => {
     texts.add(pacer.caption!.text);
   }
 
-  expect([...texts]).toEqual([CAPTION_TEXT.lossy]);
+  expect([...texts]).toEqual([`s3 leads. ${CAPTION_TEXT.lossy}`]);
 });

@@ -1,6 +1,7 @@
 // What the panes say while several faults are active.
 
 import { expect, test } from 'vitest';
+import { tallyVotes } from '../../web/panes/ensemble/lookups.ts';
 import { keepSequenceNumber } from '../../web/panes/ensemble/scene/znode-text.ts';
 import { placeFaultLabels } from '../../web/panes/timeline/fault-labels.ts';
 import { layOutStrip, textWidth } from '../../web/panes/timeline/lane-layout.ts';
@@ -11,7 +12,7 @@ import { isToldByVotes, rowText } from '../../web/text/story.ts';
 import { uncommittedText, znodeCaption } from '../../web/text/znodes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { findLatestStep } from '../../web/worker/live/steps.ts';
-import { openSession } from '../../web/worker/perform-action.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
@@ -19,7 +20,7 @@ import { repeats } from '../support/sample.ts';
 import { describePlan, planFaults, playPlan } from './generated-faults.ts';
 import { openLive, playTo } from './live-run.ts';
 import { openGroup, playMenuSequence, takeLocks, wait } from './menu-sequences.ts';
-import { eventOf, NOTHING, scenarioText, treeOf } from './moment.ts';
+import { eventOf, NOTHING, scenarioText, stepUntil, treeOf } from './moment.ts';
 import { listClaims, storyEntries } from './story-claims.ts';
 import { resultCauses } from './why.ts';
 
@@ -51,6 +52,19 @@ test("the strip has the bar's faults, and no mark's label lies on a bar", () => 
   }
   expect([...failures]).toEqual([]);
 });
+
+test.for([3, 5])(
+  "among %i servers, those that still follow a leader that has stepped down don't vote for it",
+  (size) => {
+    const session = openGroup(size);
+    performClick(session, `{ disk: { server: s${size}, full: true } }`, session.time);
+
+    const { stage, live, cursor } = stepUntil(session, (frame) => frame.stage.election.ballots.length > 0);
+    expect(stage.servers.filter(({ serving }) => serving).length).toBeGreaterThan(size / 2);
+    expect(tallyVotes(stage)).toEqual([{ candidate: `s${size}`, votes: 1 }]);
+    expect(conditionText(live.condition, cursor.time)).not.toContain('enough votes');
+  },
+);
 
 test('the caption gives each absent server its own reason, and the folded card counts the faults', () => {
   const session = playTo(openLive(9), 3, { link: { from: 's9', to: 's2', latency: '2s' } });

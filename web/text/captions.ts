@@ -76,7 +76,7 @@ export function statusCaptions({
   });
 
   if (live.loop !== null) {
-    return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${loopText(live.loop)}`)];
+    return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${withLeader(live, loopText(live.loop))}`)];
   }
 
   const plain = conditionText(condition, cursor.time);
@@ -86,7 +86,7 @@ export function statusCaptions({
 
   // Under loss, timeouts keep starting and ending, and none of them is the story.
   if (live.isLossy && live.application === null && LED_CONDITIONS.includes(condition.kind)) {
-    return [captionOf(CAPTION_TEXT.lossy)];
+    return [captionOf(withLeader(live, CAPTION_TEXT.lossy))];
   }
 
   const stale = live.application === null ? null : staleText(live.application);
@@ -106,6 +106,11 @@ export function statusCaptions({
     captionOf(plain),
     ...(isRecovered ? [aboutClients(`${condition.leader} leads, and every client is connected again.`)] : []),
   ];
+}
+
+/** Returns a sentence about something else, after saying who leads, if anyone does. */
+function withLeader({ leader }: LiveViewModel, sentence: string): string {
+  return leader === null ? sentence : `${CAPTION_TEXT.leads(leader)} ${sentence}`;
 }
 
 /** Returns the wait for TCP. A timeout that may run out first is the other half of the race. */

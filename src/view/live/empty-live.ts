@@ -16,6 +16,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   rejected: null,
   loop: null,
   isLossy: false,
+  leader: null,
   step: null,
   progress: { current: null, phase: null, rows: [], earlier: 0, failedLines: [], prints: [] },
   vote: null,

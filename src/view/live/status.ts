@@ -192,10 +192,12 @@ function findFavorite(ensemble: Ensemble): Favorite | null {
   const { world } = ensemble;
   const running = currentServers(ensemble).filter(({ node }) => isRunning(world, node));
   const voteOf = ({ refs }: ServerHandle): number | undefined => {
-    const { state, currentVote } = peek(world.parts, refs.peer);
+    const { state, currentVote, serving } = peek(world.parts, refs.peer);
     const { stage, proposal } = peek(world.parts, refs.election);
     if (stage !== 'idle') return proposal.leader;
-    return state === 'LOOKING' ? undefined : currentVote?.leader;
+
+    // A server that still serves has only its vote from the last election.
+    return state === 'LOOKING' || serving ? undefined : currentVote?.leader;
   };
 
   const votersFor = ({ sid }: ServerHandle): ServerHandle[] => running.filter((voter) => voteOf(voter) === sid);

@@ -53,9 +53,13 @@ export function tallyVotes({
   election,
   servers,
 }: StageViewModel): { readonly candidate: string; readonly votes: number }[] {
-  const votes = servers.flatMap(({ vote, votedFor, membership }) =>
-    membership === 'voter' ? (vote?.for ?? votedFor ?? []) : [],
+  // A follower that hasn't noticed its leader stepping down doesn't vote for it again.
+  const looking = election.ballots.map(({ name }) => name);
+  const voters = servers.filter(
+    ({ membership, serving, votedFor }) => membership === 'voter' && !(serving && looking.includes(votedFor ?? '')),
   );
+
+  const votes = voters.flatMap(({ vote, votedFor }) => vote?.for ?? votedFor ?? []);
   const candidates = [...new Set(election.ballots.map(({ candidate }) => candidate))].reverse();
   return candidates
     .map((candidate) => ({ candidate, votes: votes.filter((vote) => vote === candidate).length }))

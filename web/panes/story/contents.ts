@@ -60,7 +60,7 @@ export function captionBesideStory(state: State): string {
   const untold = caption.slice(marked.length, caption.length - hint.length).trim();
 
   const present = stateAtStep(state);
-  const needsPresent = untold === '' || (isPausedAfterClicks(state) && !untold.includes(statusCaptions(state)[0].text));
+  const needsPresent = untold === '' || (isAfterClicks(state) && !untold.includes(statusCaptions(state)[0].text));
   const sentences = [untold, needsPresent ? present : '', marked === caption ? '' : hint];
   return sentences.filter((sentence) => sentence !== '').join(' ');
 }
@@ -75,10 +75,10 @@ function stateAtStep(state: State): string {
 }
 
 /** Returns whether the user is looking at what their own actions did, with room for the state after a step's sentence. */
-function isPausedAfterClicks(state: State): boolean {
+function isAfterClicks(state: State): boolean {
   const { clicks, cursor, route, isNarrow } = state;
   const hasRoom = route.page === 'workbench' && !isNarrow && EMBEDDED === null;
-  return hasRoom && clicks.length > 0 && cursor.event > 0 && !isRunPlaying(state);
+  return hasRoom && clicks.length > 0 && cursor.event > 0;
 }
 
 function isCaptionAboutState(state: State): boolean {
