@@ -4,6 +4,7 @@
  */
 
 import { assert } from '../base/assert.ts';
+import { MASTER_LINE } from '../base/version.ts';
 
 /** Patch number of the last release in each line. `master` follows all releases. */
 const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {
@@ -21,9 +22,6 @@ const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {
 
 /** The newest release that Zablab knows, which is the default target of an upgrade. */
 export const NEWEST_RELEASE: string = '3.9.5';
-
-/** The release line that `master` leads to. */
-export const MASTER_LINE = '3.10';
 
 /**
  * Returns the release whose bugs this one is assumed to have: `master` for its line, and the last known release of any

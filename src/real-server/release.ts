@@ -1,7 +1,8 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
 
 import { spawnSync } from 'node:child_process';
-import { isInReleases, isRelease, MASTER_LINE, modeledRelease } from '../mutations/releases.ts';
+import { MASTER_LINE } from '../base/version.ts';
+import { isInReleases, isRelease, modeledRelease } from '../mutations/releases.ts';
 import { javaCommand } from './java-command.ts';
 import { SetupError } from './setup-error.ts';
 import { lastExceptionLine } from './startup-failure.ts';

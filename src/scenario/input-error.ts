@@ -2,7 +2,7 @@
 
 import { formatPlace, type Place } from '../base/place.ts';
 import { closestMatch, nearestVersion, escapeControlChars } from '../base/text.ts';
-import { MASTER_LINE } from '../mutations/releases.ts';
+import { MASTER_LINE } from '../base/version.ts';
 
 export type SourceLocation = Place;
 
