@@ -4,7 +4,7 @@
  */
 
 import { assert } from '../base/assert.ts';
-import { MASTER_LINE } from '../base/version.ts';
+import { MASTER_LINE } from '../base/master-line.ts';
 
 /** Patch number of the last release in each line. `master` follows all releases. */
 const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {

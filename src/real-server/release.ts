@@ -1,7 +1,7 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
 
 import { spawnSync } from 'node:child_process';
-import { MASTER_LINE } from '../base/version.ts';
+import { MASTER_LINE } from '../base/master-line.ts';
 import { isInReleases, isRelease, modeledRelease } from '../mutations/releases.ts';
 import { javaCommand } from './java-command.ts';
 import { SetupError } from './setup-error.ts';

@@ -1,8 +1,8 @@
 /** Error for invalid user input. The message says where the problem is, what's wrong, and what to do. */
 
+import { MASTER_LINE } from '../base/master-line.ts';
 import { formatPlace, type Place } from '../base/place.ts';
 import { closestMatch, nearestVersion, escapeControlChars } from '../base/text.ts';
-import { MASTER_LINE } from '../base/version.ts';
 
 export type SourceLocation = Place;
 

@@ -1,6 +1,6 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 
-import { MASTER_LINE } from '../base/version.ts';
+import { MASTER_LINE } from '../base/master-line.ts';
 import { isInReleases, isRelease, modeledRelease } from '../mutations/releases.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';

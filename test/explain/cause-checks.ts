@@ -103,7 +103,9 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
       );
     }),
   'none-running': (_, run) => !run.servers.some(run.isRunning),
-  'too-few-voters': ({ running, voters, quorum, nonVoters }, run) =>
+  'too-few-voters': ({ running, voters, quorum, stopped, nonVoters }, run) =>
+    stopped.length === voters - running &&
+    stopped.every(({ name }) => !run.isRunning(name)) &&
     running === run.voters.filter(run.isRunning).length &&
     voters === run.voters.length &&
     running < quorum &&

@@ -86,11 +86,13 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
   const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
   // Without a cut, something else is in the way, such as a pending configuration.
   if (up >= size.quorum) return cuts.length === 0 ? null : causeOf('split', size, { blames: cuts });
-  return causeOf(
-    'too-few-voters',
-    { ...size, running: up, nonVoters: running.filter((each) => !voting.includes(each)).map(({ name }) => name) },
-    { blames: stops(voting) },
-  );
+
+  const stopped = voting.flatMap(({ name, node }) => {
+    const how = findStop(scene, node);
+    return how === null ? [] : { name, how };
+  });
+  const nonVoters = running.filter((each) => !voting.includes(each)).map(({ name }) => name);
+  return causeOf('too-few-voters', { ...size, running: up, stopped, nonVoters }, { blames: stops(voting) });
 }
 
 /** Why there's no leader, although enough servers are in contact: something is in their way, or it's a matter of time. */

@@ -21,6 +21,11 @@ const STOPS = {
 
 export type Stop = keyof typeof STOPS;
 
+interface StoppedServer {
+  readonly name: string;
+  readonly how: Stop;
+}
+
 const OUTSIDERS: Readonly<Record<Outsider['why'], string>> = {
   'cut-off': 'was cut off from the leader',
   'own-name': "had a DNS name that didn't resolve",
@@ -33,17 +38,25 @@ const OUTSIDERS: Readonly<Record<Outsider['why'], string>> = {
 
 export const SERVER_WORDINGS = {
   stopped: ({ names, how, exit }: { names: readonly string[]; how: Stop; exit: ExitReason | null }) => {
-    const state = `${joinFirstFew(names)} ${STOPS[how][names.length === 1 ? 0 : 1]}`;
+    const state = describeStop(names, how);
     return exit === null ? state : `${state} because ${describePastExit(exit)}`;
   },
   'none-running': () => 'no server was running',
-  'too-few-voters': (f: { running: number; voters: number; quorum: number; nonVoters: readonly string[] }) => {
+  'too-few-voters': (f: {
+    running: number;
+    voters: number;
+    quorum: number;
+    stopped: readonly StoppedServer[];
+    nonVoters: readonly string[];
+  }) => {
     const count = `${f.running === 0 ? 'none' : `only ${f.running}`} of the ${f.voters} voters ${f.running <= 1 ? 'was' : 'were'} running`;
-    const others =
-      f.nonVoters.length === 0
-        ? ''
-        : ` (${joinFirstFew(f.nonVoters)} ${f.nonVoters.length === 1 ? "isn't" : "aren't"} among those voters)`;
-    return `${count}, and a quorum is ${f.quorum}${others}`;
+    const namesOf = (how: Stop): string[] => f.stopped.filter((each) => each.how === how).map(({ name }) => name);
+    const remarks = [...new Set(f.stopped.map(({ how }) => how))].map((how) => describeStop(namesOf(how), how));
+    if (f.nonVoters.length > 0) {
+      remarks.push(`${joinFirstFew(f.nonVoters)} ${f.nonVoters.length === 1 ? "isn't" : "aren't"} among those voters`);
+    }
+
+    return `${count}, and a quorum is ${f.quorum}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
   },
   'too-few-groups': () => 'the servers that were running and in contact had no majority of the groups',
   split: (f: { voters: number; quorum: number }) =>
@@ -140,3 +153,7 @@ export const SERVER_WORDINGS = {
   },
   'new-voters-absent': () => 'too few of the new voters were connected to the leader',
 };
+
+function describeStop(names: readonly string[], how: Stop): string {
+  return `${joinFirstFew(names)} ${STOPS[how][names.length === 1 ? 0 : 1]}`;
+}
