@@ -28,6 +28,13 @@ export function timeSpanText(us: number): string {
   return `${trim(us / 1_000_000)} s`;
 }
 
+/** Formats a duration as `timeSpanText` does, but rounds it up, so that waiting that long is enough. */
+export function sufficientSpanText(us: number): string {
+  const unitUs = us < 1_000_000 ? 1000 : 1_000_000;
+  const stepUs = us < 100 * unitUs ? unitUs / 10 : unitUs;
+  return timeSpanText(us < 1000 ? Math.max(1, Math.ceil(us)) : Math.ceil(us / stepUs) * stepUs);
+}
+
 /** Formats a session timeout without rounding it, such as `10 s` or `4500 ms`. */
 export function timeoutText(ms: number): string {
   return ms % 1000 === 0 ? `${ms / 1000} s` : `${ms} ms`;

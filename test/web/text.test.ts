@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortTimeText, timeSpanText, speedText, timeText } from '../../src/text/time.ts';
+import { sufficientSpanText, shortTimeText, timeSpanText, speedText, timeText } from '../../src/text/time.ts';
 import { formatFieldsInline, formatFieldValue } from '../../src/view/inspector/field-text.ts';
 import { LESSON_SPEED, SPEEDS } from '../../web/store/speeds.ts';
 import { scriptLineText } from '../../web/text/branches.ts';
@@ -44,4 +44,9 @@ test('a click is described as a line without syntax characters, and its text sta
   expect(scriptLineText('{"alice":"reconfig -add server.4=s4:2888:3888;2181"}')).toBe(
     'alice reconfig -add server.4=s4:2888:3888;2181',
   );
+});
+
+test('a time that has to be enough is rounded up', () => {
+  const texts = [0, 1001, 6_342_700, 10_003_500, 7_000_000, 120_000_001].map(sufficientSpanText);
+  expect(texts).toEqual(['1 µs', '1.1 ms', '6.4 s', '10.1 s', '7 s', '121 s']);
 });

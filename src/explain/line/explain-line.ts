@@ -8,7 +8,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ExpectationResult } from '../../simulation/outcome.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
-import { timeSpanText } from '../../text/time.ts';
+import { sufficientSpanText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplanationStep } from '../steps/explanation.ts';
 import { decisive } from './account.ts';
@@ -65,9 +65,7 @@ export function concludeLine(findings: LineFindings, replays: LineReplays): Line
     ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
     ...(lateUs === null
       ? []
-      : [
-          `With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, ${nameLine(place)} would have passed.`,
-        ]),
+      : [`With ${sufficientSpanText(lateUs)} more, and no further lines, ${nameLine(place)} would have passed.`]),
     ...(runLimit === null || lateUs === null ? [] : [`The run ended first, because ${describeRunLimit(runLimit)}.`]),
     ...(cause === null || isUnexplained ? state : []),
     ...findings.packetAdvice,

@@ -12,7 +12,7 @@ import { conditionHolds, type ConditionScope } from '../../simulation/conditions
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceTimeTo, openSimulation } from '../../simulation/simulation.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';
-import { timeSpanText } from '../../text/time.ts';
+import { sufficientSpanText } from '../../text/time.ts';
 import { replayToEvent } from '../run-in-slices.ts';
 import { decisive, faultsAmong } from './account.ts';
 import { chainOf, describeCause } from './cause.ts';
@@ -68,7 +68,7 @@ export function* explainWait(
   const late =
     lateUs === null
       ? []
-      : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further calls or faults, it would have held.`];
+      : [`With ${sufficientSpanText(lateUs)} more, and no further calls or faults, it would have held.`];
 
   const cause = describeCause(account.cause, outlook);
   const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);
