@@ -61,7 +61,7 @@ beats:
       Bob has replaced Alice, but she's still connected, and s1 still shows her name.
   - say: >
       Disconnected comes too late.
-      Alice tries a write, and s1 finally gives up on its leader, and drops her. ZooKeeper didn't commit that write, but a
+      Alice tries a write, and s1 finally times out, and drops her. ZooKeeper didn't commit that write, but a
       database would have taken it while Bob was the host.
     show: [alice, bob]
     until: alice got CONNECTIONLOSS && alice is connecting

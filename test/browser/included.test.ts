@@ -116,7 +116,12 @@ suite('browser', findChromium(), (chromium) => {
 
     await page.goto(`${url}#recap`);
     await page.locator('.recap-sections').waitFor();
-    expect(await page.locator('.recap-sections a').allTextContents()).toEqual(['Lesson 2', 'Lesson 1', 'Lesson 4']);
+    expect(await page.locator('.recap-sections a').allTextContents()).toEqual([
+      'Lesson 2',
+      'Lesson 1',
+      'Lesson 4',
+      'Treating a read as current',
+    ]);
   });
 
   test("a scenario's end doesn't offer a lesson that the course leaves out", async () => {

@@ -166,6 +166,11 @@ test('two leaders have different epochs, and an epoch that is being established 
   expect(server(step(12, 2).after, 's2')).toMatchObject({ epoch: 1, nextEpoch: 2 });
 });
 
+test("a wiped server isn't said to have more znodes", () => {
+  const { before } = step('pitfalls/wiping-a-voter', 3);
+  expect(['s1', 's2'].map((name) => server(before, name).hiddenZnodes)).toEqual([1, 0]);
+});
+
 test('a promise shows beside the current epoch, and survives a crash', () => {
   const { before, after } = step('lessons/an-epoch-nobody-led', 4);
   expect(server(before, 's1')).toMatchObject({ acceptedEpoch: 2, epoch: 1 });

@@ -75,7 +75,6 @@ export function LessonDiagram({
               server={server}
               focus={focus}
               election={election}
-              hiddenZnodes={viewModel.hiddenZnodes}
               rowsMax={seats.length > 3 && !hasLogs ? 2 : Infinity}
               width={robotWidth}
               looksAt={leader && seatOf(leader.name)}

@@ -15,7 +15,6 @@ interface Props extends Pick<ComponentProps<typeof RobotFigure>, 'at' | 'width' 
   readonly server: LessonServer;
   readonly focus: StepFocus;
   readonly election: LessonElection | null;
-  readonly hiddenZnodes: number;
   /** How many znodes and log entries fit above the next robot. */
   readonly rowsMax: number;
 }
@@ -28,8 +27,8 @@ export function serverCaption(server: LessonServer): string {
   return isProspectiveLeader(server) ? SERVER_TEXT.prospective : ROLE_CAPTIONS[server.role];
 }
 
-export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ...place }: Props): ReactElement {
-  const { name, role } = server;
+export function ServerRobot({ server, focus, election, rowsMax, ...place }: Props): ReactElement {
+  const { name, role, hiddenZnodes } = server;
   const isRunning = role !== 'down' && role !== 'off';
   const candidate = election?.candidates.find((each) => each.name === name);
   const acks = visibleAcks(server, focus);

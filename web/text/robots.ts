@@ -17,7 +17,7 @@ export const SERVER_TEXT = {
   log: 'Log on disk',
   emptyMemory: 'empty',
   emptyLog: 'no writes',
-  noZnodes: 'no znodes',
+  noZnodes: 'no data yet',
   missing: 'doesn’t exist',
   noData: '(no data)',
   uncommitted: 'uncommitted',
