@@ -67,7 +67,10 @@ export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
   addStep(live, ensemble, isQuiet ? { ...step, isQuiet } : step);
 }
 
-/** A script's `disconnect` gets no result card, but to a program it's a fault like any other. */
+/**
+ * Returns the latest event's fault or repair. A script's `disconnect` gets no result card, but to a program it's a
+ * fault like any other.
+ */
 function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null {
   const { record } = ensemble.world;
   const action = eventLog.live.faults.actions.at(-1);
@@ -79,8 +82,8 @@ function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null 
 }
 
 /**
- * The ephemeral znodes of the client that the action has just halted. Without programs, whose own steps tell more,
- * isolating it counts too.
+ * Returns the ephemeral znodes of the client that the action has just halted. Without programs, whose own steps tell
+ * more, isolating it counts too.
  */
 function listOutlastingZnodes(
   { sessionOwners, live }: EventLog,
@@ -102,7 +105,7 @@ function listOutlastingZnodes(
   );
 }
 
-/** Nobody chose a script's fault just now, so its sentence also says whether a quorum is left. */
+/** Returns the fault's sentence. The user didn't choose a script's fault, so it also says whether a quorum is left. */
 function describeScriptedFault(ensemble: Ensemble): string | null {
   const { node } = ensemble.world.record;
   const majority = isServer(ensemble, node) ? stageViewModel(ensemble).quorum : null;
@@ -146,7 +149,7 @@ function isFatalNote(note: EventNote): boolean {
   return note.type === 'refused-to-start' || note.type === 'bind-abandoned';
 }
 
-/** A client's loss of its connection shares a row with what came of it. */
+/** Returns the event's place in a row of two steps: a client's loss of its connection, and what came of it. */
 function placeInConnection(
   { steps }: LiveHistory,
   { event, node, notes }: KeyEvent,
@@ -164,7 +167,7 @@ function placeInConnection(
   return last?.index === 1 ? { sequence: last.sequence, index: 2 } : null;
 }
 
-/** The registration's own step tells what came of it. */
+/** Whether the transaction writes a client's `registers` znode, whose own step tells what came of it. */
 function isRegistrationWrite(ensemble: Ensemble, { session, cxid }: Txn): boolean {
   return findSender(ensemble, session)?.sent.some(({ call, xid }) => xid === cxid && isRegistrationCall(call)) === true;
 }

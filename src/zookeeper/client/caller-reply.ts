@@ -1,4 +1,4 @@
-/** What a call's result means to whoever typed or scripted it. */
+/** What a call's result means to the user or script that made it. */
 
 import type { ClientFact } from './note.ts';
 
