@@ -112,7 +112,8 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
     quorum === Math.floor(voters / 2) + 1 &&
     nonVoters.length === run.servers.filter(run.isRunning).length - running,
   'too-few-groups': (_, run) => run.servers.some((each) => !run.isRunning(each) || !run.reaches('s1', each)),
-  split: (_, run) =>
+  split: ({ isPartition }, run) =>
+    acted(run, isPartition ? 'partition' : 'cut') &&
     isMajority(run, run.servers.filter(run.isRunning)) &&
     !run.servers.some((each) => run.isRunning(each) && isInContact(run, each)),
   alone: ({ server }, run) => run.servers.every((each) => each === server || !run.reaches(server, each)),

@@ -84,8 +84,14 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
 
   const up = voting.filter((each) => running.includes(each)).length;
   const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
-  // Without a cut, something else is in the way, such as a pending configuration.
-  if (up >= size.quorum) return cuts.length === 0 ? null : causeOf('split', size, { blames: cuts });
+  if (up >= size.quorum) {
+    // Without a cut, something else is in the way, such as a pending configuration.
+    if (cuts.length === 0) return null;
+
+    const faults = findNotes(scene, 'acted').filter(({ event }) => cuts.includes(event));
+    const isPartition = faults.every(({ note }) => note.action.type === 'partition');
+    return causeOf('split', { ...size, isPartition }, { blames: cuts });
+  }
 
   const stopped = voting.flatMap(({ name, node }) => {
     const how = findStop(scene, node);

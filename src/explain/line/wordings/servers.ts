@@ -59,8 +59,10 @@ export const SERVER_WORDINGS = {
     return `${count}, and a quorum is ${f.quorum}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
   },
   'too-few-groups': () => 'the servers that were running and in contact had no majority of the groups',
-  split: (f: { voters: number; quorum: number }) =>
-    `the network kept every running server from reaching a quorum, which is ${f.quorum} of the ${f.voters} voters`,
+  split: (f: { voters: number; quorum: number; isPartition: boolean }) => {
+    const fault = f.isPartition ? 'the network was partitioned' : 'links were cut';
+    return `${fault}, so no running server could reach a quorum, which is ${f.quorum} of the ${f.voters} voters`;
+  },
   alone: (f: { server: string }) => `${f.server} was cut off from all the other servers`,
   'full-disks': ({ servers, stopped }: { servers: readonly string[]; stopped: readonly string[] }) => {
     const absent =
