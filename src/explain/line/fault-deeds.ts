@@ -24,9 +24,7 @@ export interface Deed {
 export type NeededFault = Pick<Suspect, 'isChaos'> & { readonly actions: readonly FaultAction[] };
 
 /** `who` are the machines that a line's actions hit, and `where` are its links. */
-type Wording = (
-  fault: FaultAction & { readonly who: string; readonly where: string; readonly isSeveral: boolean },
-) => string;
+type Wording = (fault: FaultAction & { readonly who: readonly string[]; readonly where: string }) => string;
 
 const PREDICATES: Partial<Record<FaultAction['verb'], string>> = {
   kill: 'had been killed',
@@ -45,18 +43,20 @@ const PREDICATES: Partial<Record<FaultAction['verb'], string>> = {
 
 /** A fault that waits for packets has no wording here, because only its hits say what it did. */
 const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
-  expire: ({ who }) => `an \`expire\` fault had ended ${who}'s session`,
+  expire: ({ who }) => `an \`expire\` fault had ended ${ownedBy(who, 'session')}`,
   partition: () => 'the network had been partitioned',
   cut: ({ where }) => `the network had been cut ${where}`,
-  break: ({ where }) => `the connections ${where} had broken`,
+  break: ({ where, action }) => {
+    const port = action.type === 'break' && action.port !== null ? `${action.port} ` : '';
+    return `the ${port}connections ${where} had broken`;
+  },
   link: ({ where, setting }) => `the link ${where} had been degraded${inParentheses(setting)}`,
   network: ({ setting }) => `all links had been degraded${inParentheses(setting)}`,
-  disk: ({ who, setting, isSeveral }) =>
-    `${who}'s ${isSeveral ? 'disks' : 'disk'} had been degraded${inParentheses(setting)}`,
-  'tear-tail': ({ who }) => `a file on ${who} had been torn`,
-  clock: ({ who, setting }) => `${who}'s clock had been set to ${setting || 'another speed'}`,
-  dns: ({ who }) => `${who}'s host name had stopped resolving`,
-  stall: ({ who, setting }) => `${who}'s ${setting || 'thread'} had stalled`,
+  disk: ({ who, setting }) => `${ownedBy(who, 'disk')} had been degraded${inParentheses(setting)}`,
+  'tear-tail': ({ who }) => `a file on ${joinFirstFew(who)} had been torn`,
+  clock: ({ who, setting }) => `${ownedBy(who, 'clock')} had been set to ${setting || 'another speed'}`,
+  dns: ({ who }) => `${ownedBy(who, 'host name')} had stopped resolving`,
+  stall: ({ who, setting }) => `${ownedBy(who, setting || 'thread')} had stalled`,
   lose: () => 'the network had lost a packet, which TCP had to resend',
 };
 
@@ -80,12 +80,7 @@ export function describeDeed(scene: Scene, { actions, isChaos }: NeededFault): D
   if (predicate !== undefined) return { subjects, text: predicate, ...traits };
 
   const text =
-    WORDINGS[last.verb]?.({
-      ...last,
-      who: joinFirstFew(subjects),
-      where: nameLinks(scene, told),
-      isSeveral: subjects.length > 1,
-    }) ??
+    WORDINGS[last.verb]?.({ ...last, who: subjects, where: nameLinks(scene, told) }) ??
     describeCatches(scene, told) ??
     describeReset(scene, told);
   return text === null ? null : { subjects: [], text, ...traits };
@@ -165,6 +160,11 @@ function nameLinks({ names }: Scene, faults: readonly FaultAction[]): string {
     return back > i ? `between ${from} and ${to}` : [];
   });
   return joinFirstFew([...broken, ...directions]);
+}
+
+/** Returns a phrase such as `s1's disk`, or `the disks of s1 and s2`. */
+function ownedBy(owners: readonly string[], noun: string): string {
+  return owners.length === 1 ? `${owners[0]}'s ${noun}` : `the ${noun}s of ${joinFirstFew(owners)}`;
 }
 
 function inParentheses(text: string): string {

@@ -7,7 +7,7 @@ import type { Action } from '../../actions/action.ts';
 import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { SessionRecord } from '../../actions/session-record.ts';
-import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
+import { forkEnsemble, type Ensemble, type ServerHandle } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
@@ -161,13 +161,15 @@ function keepPast({ pasts }: LineRecord, ensemble: Ensemble): void {
   pasts.delete(kept.find((event) => event !== events && !isExpiry(event)) ?? Math.min(...kept));
 }
 
-/** The servers in a client's connect string. */
+/** Returns the servers in a client's connect string. Removed ones count only if it has no others. */
 export function listKnownServers(ensemble: Ensemble, node: number): number[] {
   const { name } = clientView(ensemble, node);
   const listed = ensemble.spec.clients.find((each) => each.name === name)?.servers ?? [];
-  return currentServers(ensemble).flatMap((server) =>
-    listed.length === 0 || listed.includes(server.name) ? server.node : [],
-  );
+  const isListed = (server: ServerHandle): boolean => listed.length === 0 || listed.includes(server.name);
+
+  const current = currentServers(ensemble).filter(isListed);
+  const known = current.length > 0 ? current : ensemble.servers.filter(isListed);
+  return known.map((server) => server.node);
 }
 
 /** The narrated notes of one type, oldest first. With `node`, only that node's. */

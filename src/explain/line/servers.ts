@@ -21,7 +21,17 @@ import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, type Account } from './account.ts';
+import {
+  cutsAmong,
+  decisive,
+  faultsAmong,
+  faultsOn,
+  isCut,
+  lastFault,
+  stepOf,
+  stepsWhere,
+  type Account,
+} from './account.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { explainHoldup } from './holdup.ts';
 import { findNotes, type Scene } from './record.ts';
@@ -222,7 +232,9 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
   const exit = exits[stops.indexOf(how)] ?? null;
   const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
   const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
-  const blames = alike.flatMap((node) => faultsOn(scene, node, kinds));
+  const blames = alike.flatMap((node) =>
+    how === 'removed' ? lastFault(scene, ['remove'], Infinity, node) : faultsOn(scene, node, kinds),
+  );
   return causeOf('stopped', { names: alike.map(scene.names.node), how, exit }, { blames });
 }
 
