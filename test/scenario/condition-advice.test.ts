@@ -91,6 +91,8 @@ test.for([
   ['alice is expired', 'session of alice expired'],
   ["alice's session hasn't expired", 'session of alice not expired'],
   ['old is a follower', 'old is FOLLOWING'],
+  ['old is Follower', 'old is FOLLOWING'],
+  ['old is not OBSERVER', 'old is not OBSERVING'],
   ['not s3 is up', 's3 is down'],
   ['not all is up', 'not all is not down'],
   ['/k = "a and b" on s1 and s2', '/k = a and b on s1, s2'],
