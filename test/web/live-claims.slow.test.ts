@@ -180,10 +180,7 @@ describe('in random runs', () => {
         if (text.includes('Writes are stuck')) claim(time - (last(confirmed)?.at ?? 0) >= 1e6, [time, text]);
         const [, leader] = /(s\d) (?:leads|is the new leader)/.exec(text) ?? [];
         if (leader !== undefined) {
-          claim(
-            leader === last(established)?.name && 'leader' in live.condition && live.condition.kind !== 'unnoticed',
-            [time, text],
-          );
+          claim(leader === last(established)?.name && leader === live.leader, [time, text]);
         }
 
         if (/will (give up|step down|expire)/.test(text)) claim(live.countdowns.length > 0, [time, text]);

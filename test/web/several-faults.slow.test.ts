@@ -1,13 +1,17 @@
 // What the panes say while several faults are active.
 
 import { expect, test } from 'vitest';
+import type { Frame } from '../../src/view/frame.ts';
+import { countSide } from '../../src/view/stage/quorum.ts';
 import { tallyVotes } from '../../web/panes/ensemble/lookups.ts';
 import { keepSequenceNumber } from '../../web/panes/ensemble/scene/znode-text.ts';
 import { placeFaultLabels } from '../../web/panes/timeline/fault-labels.ts';
 import { layOutStrip, textWidth } from '../../web/panes/timeline/lane-layout.ts';
-import { conditionText } from '../../web/text/captions.ts';
+import { conditionText, statusCaptions } from '../../web/text/captions.ts';
+import { partitionSideCaption } from '../../web/text/ensemble.ts';
 import { impactText } from '../../web/text/fault-result.ts';
 import { faultsText, foldedFaultsText } from '../../web/text/injected-faults.ts';
+import { progressText } from '../../web/text/logs.ts';
 import { isToldByVotes, rowText } from '../../web/text/story.ts';
 import { uncommittedText, znodeCaption } from '../../web/text/znodes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
@@ -20,9 +24,11 @@ import { repeats } from '../support/sample.ts';
 import { describePlan, planFaults, playPlan } from './generated-faults.ts';
 import { openLive, playTo } from './live-run.ts';
 import { openGroup, playMenuSequence, takeLocks, wait } from './menu-sequences.ts';
-import { eventOf, NOTHING, scenarioText, stepUntil, treeOf } from './moment.ts';
+import { ALL, eventOf, NOTHING, scenarioText, stepUntil, treeOf } from './moment.ts';
 import { listClaims, storyEntries } from './story-claims.ts';
 import { resultCauses } from './why.ts';
+
+const captionOf = (frame: Frame): string => statusCaptions(frame)[0].text;
 
 const impactsOf = (session: Session): string[] =>
   frameAt(session, NOTHING).live.results.map((result) => impactText(result).join(''));
@@ -63,8 +69,61 @@ test.for([3, 5])(
     expect(stage.servers.filter(({ serving }) => serving).length).toBeGreaterThan(size / 2);
     expect(tallyVotes(stage)).toEqual([{ candidate: `s${size}`, votes: 1 }]);
     expect(conditionText(live.condition, cursor.time)).not.toContain('enough votes');
+
+    const next = stepUntil(session, (frame) => captionOf(frame).includes('enough votes'));
+    expect(captionOf(next)).not.toContain(`s${size}`);
   },
 );
+
+test.for([
+  [3, [{ kill: 's3' }], 3, /^s3 is down, but nobody has noticed/],
+  [3, [{ pause: 's3' }], 3, /^s3 is paused, but nobody has noticed/],
+  [3, [{ isolate: 's3' }], 3, /^s3 has lost its quorum, but nobody has noticed/],
+  [3, [{ kill: 'bob' }], 9, /^s3 leads\. bob’s session will expire/],
+  [3, [{ remove: 's1' }], 25, /^s3 leads, but s1 is gone for good\. One more failure/],
+  [5, [{ isolate: 's1' }, { isolate: 's2' }], 6, /^Writes are stuck\. s5 leads\. s1 and s2 will/],
+] as const)('among %i servers, the caption after %j says who leads', ([size, lines, second, expected]) => {
+  const session = openGroup(size);
+  for (const line of lines) playTo(session, 3, line);
+
+  expect(captionOf(frameAt(playTo(session, second), NOTHING))).toMatch(expected);
+});
+
+test('a leader that resumes steps down when its countdown says', () => {
+  const session = playTo(playTo(openGroup(3), 3, { pause: 's3' }), 14.4, { resume: 's3' });
+  const { endsAt } = frameAt(session, NOTHING).live.countdowns.find(({ kind }) => kind === 'leader')!;
+  const isLeadingAt = (us: number): boolean =>
+    frameAt(playTo(session, us / 1e6), NOTHING).stage.servers.at(-1)!.role === 'leading';
+
+  expect([isLeadingAt(endsAt - 20_000), isLeadingAt(endsAt + 20_000)]).toEqual([true, false]);
+});
+
+test('a side that lacks only the next configuration’s quorum counts that one', () => {
+  const countOf = (together: number, voters: number) => ({ of: 'servers', together, voters, needed: 3 }) as const;
+  const captionWith = (next: number): string =>
+    partitionSideCaption(countSide({ quorum: countOf(3, 5), nextQuorum: countOf(next, 4) })).join(' ');
+
+  expect([captionWith(3), captionWith(2)]).toEqual(['Quorum 3 of 5', 'No quorum 2 of 4 in the new configuration']);
+});
+
+test('a waiting write has only the acks that have arrived by the cursor', () => {
+  const session = playTo(playTo(openGroup(5), 3, { hold: { type: 'ACK', from: 's1, s2, s3' } }), 6);
+  const zxid = frameAt(session, ALL).logs!.columns.find(({ fate }) => fate === 'waiting')!.from;
+  const { summary, rows } = chartAtCursor(session, { zxid }).chart!;
+  expect(summary).toBe('It has acks from 2 of 5 voters.');
+
+  moveTo(session, { event: rows.find(({ name }) => name === 'PROPOSAL')!.event });
+  expect(chartAtCursor(session, { zxid }).chart!.summary).toBe('It has acks from 0 of 5 voters.');
+});
+
+test('a leader that has applied a write before logging it counts as having applied it', () => {
+  const text = scenarioText('basics/live-group').replace('servers: 3', 'servers: 5');
+  const session = playTo(openSession({ text, file: 'group.yaml', seed: '99' }), 0.370829, { pause: 's5' });
+  const { columns, rows } = frameAt(playTo(session, 1), ALL).logs!;
+  const cells = rows.map((row) => row.cells.at(-1)!);
+
+  expect([cells.at(-1)!.storage, progressText(columns.at(-1)!, cells, 3)]).toEqual(['absent', 'applied on all']);
+});
 
 test('the caption gives each absent server its own reason, and the folded card counts the faults', () => {
   const session = playTo(openLive(9), 3, { link: { from: 's9', to: 's2', latency: '2s' } });

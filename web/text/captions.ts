@@ -138,10 +138,10 @@ function stateText(live: LiveViewModel, plain: string): string {
     return `Writes are stuck. ${condition.leader} leads, but no client has reconnected yet.`;
   }
 
-  if (flow === 'stuck') return `Writes are stuck. ${plain}`;
-  if (condition.kind !== 'working') {
-    return condition.kind === 'countdown' && flow === 'flowing' ? `The ensemble still has a quorum. ${plain}` : plain;
-  }
+  // A countdown is the only condition with a leader that doesn't name it.
+  const present = condition.kind === 'countdown' ? withLeader(live, plain) : plain;
+  if (flow === 'stuck') return `Writes are stuck. ${present}`;
+  if (condition.kind !== 'working') return present;
 
   const hasTakenOver = isLeaderNew && flow === 'flowing';
   const state = hasTakenOver ? `${condition.leader} is the new leader, and writes are flowing.` : plain;
@@ -165,7 +165,10 @@ const ABSENCES: Readonly<Record<AbsentServer['why'], string>> = {
   joining: 'catching up',
   behind: 'behind',
   diverged: 'out of sync',
+  destroyed: 'gone for good',
 };
+
+const LEADER_LOSSES = { down: 'is down', paused: 'is paused', 'no-quorum': 'has lost its quorum' } as const;
 
 const FAVORITE_WAITS: Readonly<Record<Favorite['awaits'], string>> = {
   votes: 'has enough votes, but is still waiting to receive them',
@@ -184,7 +187,7 @@ export function conditionText(condition: Condition, time: number): string {
     case 'no-quorum':
       return 'Too few servers can reach each other to form a quorum.';
     case 'unnoticed':
-      return `${condition.leader} has lost its quorum, but nobody has noticed yet.`;
+      return `${condition.leader} ${LEADER_LOSSES[condition.why]}, but nobody has noticed yet.`;
     case 'electing':
       if (condition.holdup !== null) return holdupText(condition.holdup, time);
       if (condition.favorite === null) return 'No leader has a quorum yet.';

@@ -229,8 +229,11 @@ export function partitionSideCaption({
   together,
   voters,
   of,
+  isNext,
 }: StageViewModel['sides'][number]): readonly [string, string] {
-  return [hasQuorum ? 'Quorum' : 'No quorum', `${together} of ${voters}${of === 'servers' ? '' : ` ${of}`}`];
+  const unit = of === 'servers' ? '' : ` ${of}`;
+  const count = `${together} of ${voters}${unit}${isNext ? ' in the new configuration' : ''}`;
+  return [hasQuorum ? 'Quorum' : 'No quorum', count];
 }
 
 export function quorumNote({ quorum, nextQuorum, servers }: StageViewModel): string {

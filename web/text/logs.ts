@@ -112,7 +112,7 @@ const STORAGE: Readonly<Record<LogCell['storage'], string>> = {
 };
 
 const REPAIRS: Readonly<Record<CellRepair, string>> = {
-  extra: 'not in the leader’s history',
+  extra: 'not in the leader’s committed history',
   missing: 'missing',
   arrived: 'just received',
   replaced: 'just received in a snapshot',
@@ -231,7 +231,7 @@ function gapReason({ extra, behind, leader, reason }: Extract<RepairStatus, { re
   if (reason === 'too-old') return 'too far back for a DIFF';
   if (reason === 'diverged') return 'TRUNC can’t cross epochs';
   if (extra === 0) return 'nothing to discard';
-  return behind > 0 ? 'the logs have forked' : `not in ${leader}’s history`;
+  return behind > 0 ? 'the logs have forked' : `not in ${leader}’s committed history`;
 }
 
 function repairedText({

@@ -48,9 +48,10 @@ export const ENSEMBLE_SIZE_TEXT = {
   more: 'More',
 } as const;
 
+/** `voters` leaves out destroyed ones, which have failed already. */
 export function quorumSizeText(needed: number, voters: number): string {
   const spare = voters - needed;
-  return `The quorum is ${needed}, so ${spare === 0 ? 'no server' : pluralize(spare, 'server')} can fail.`;
+  return `The quorum is ${needed}, so ${spare <= 0 ? 'no server' : pluralize(spare, 'server')} can fail.`;
 }
 
 export const RESIZE_RESTARTS_TEXT =

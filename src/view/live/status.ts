@@ -11,8 +11,9 @@ import {
   type WorkingQuorum,
 } from '../../ensemble/health.ts';
 import { realClients } from '../../ensemble/real-clients.ts';
-import { currentServers, processStatus } from '../../ensemble/views.ts';
+import { currentServers, isRemoved, processStatus, serverContextOf } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
 import type { RunMoment } from '../facts/session-deadline.ts';
 import { doTreesDiffer } from '../logs/gap.ts';
@@ -25,7 +26,7 @@ import { clientTraffic } from './traffic.ts';
 
 export interface AbsentServer {
   readonly name: string;
-  readonly why: Absence | 'diverged';
+  readonly why: Absence | 'diverged' | 'destroyed';
 }
 
 /** The server that a quorum has voted for, and what it's still waiting for. */
@@ -39,7 +40,7 @@ export type Condition =
   | { readonly kind: 'not-started' }
   | { readonly kind: 'no-quorum' }
   /** The servers that could form a quorum are still following a leader that can't. */
-  | { readonly kind: 'unnoticed'; readonly leader: string }
+  | { readonly kind: 'unnoticed'; readonly leader: string; readonly why: 'down' | 'paused' | 'no-quorum' }
   | { readonly kind: 'electing'; readonly favorite: Favorite | null; readonly holdup: Holdup | null }
   /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
   | {
@@ -142,7 +143,7 @@ export function findCondition(
   }
 
   const needed = members.filter((member) => !isQuorum(ensemble, leader, members.toSpliced(members.indexOf(member), 1)));
-  const absent = absentServers(ensemble, quorum);
+  const absent = [...absentServers(ensemble, quorum), ...listDestroyedVoters(ensemble, leader)];
   const isFragile = needed.length === members.length && absent.length > 0;
   const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
   const connected = started.filter(
@@ -160,6 +161,13 @@ export function findCondition(
     areClientsConnected,
     isAnyClientConnected,
   };
+}
+
+/** Returns the destroyed servers that still count toward the leader's quorum. */
+function listDestroyedVoters(ensemble: Ensemble, leader: ServerHandle): AbsentServer[] {
+  const { voters } = membersOf(serverContextOf(ensemble, leader.node)).verifier;
+  const destroyed = ensemble.servers.filter(({ node, sid }) => isRemoved(ensemble, node) && voters.includes(sid));
+  return destroyed.map(({ name }) => ({ name, why: 'destroyed' }));
 }
 
 function heldUpCondition(ensemble: Ensemble, holdup: Holdup): Condition {
@@ -183,9 +191,10 @@ function leaderlessCondition(ensemble: Ensemble): Condition {
   });
 
   const leader = followed.includes(null) ? undefined : servers.findLast(({ sid }) => followed.includes(sid));
-  return leader === undefined
-    ? { kind: 'electing', favorite: findFavorite(ensemble), holdup: null }
-    : { kind: 'unnoticed', leader: leader.name };
+  if (leader === undefined) return { kind: 'electing', favorite: findFavorite(ensemble), holdup: null };
+
+  const stop = processStatus(world, leader.node) === 'up' ? 'paused' : 'down';
+  return { kind: 'unnoticed', leader: leader.name, why: isRunning(world, leader.node) ? 'no-quorum' : stop };
 }
 
 function findFavorite(ensemble: Ensemble): Favorite | null {
@@ -200,7 +209,14 @@ function findFavorite(ensemble: Ensemble): Favorite | null {
     return state === 'LOOKING' || serving ? undefined : currentVote?.leader;
   };
 
-  const votersFor = ({ sid }: ServerHandle): ServerHandle[] => running.filter((voter) => voteOf(voter) === sid);
+  // A follower that has synchronized with a candidate hasn't yet noticed that the candidate's last term is over.
+  const isLeftOver = (voter: ServerHandle, candidate: ServerHandle): boolean =>
+    peek(world.parts, candidate.refs.peer).state === 'LOOKING' &&
+    peek(world.parts, voter.refs.peer).state === 'FOLLOWING' &&
+    peek(world.parts, voter.refs.learner).newLeaderAcked;
+
+  const votersFor = (candidate: ServerHandle): ServerHandle[] =>
+    running.filter((voter) => voteOf(voter) === candidate.sid && !isLeftOver(voter, candidate));
   const favorite = running.find((each) => voteOf(each) === each.sid && isQuorum(ensemble, each, votersFor(each)));
   if (favorite === undefined) return null;
 

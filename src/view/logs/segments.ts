@@ -94,7 +94,12 @@ function compareAt(
       return { storage: 'snapshot', committed, applied, isDiverged: false };
     }
 
-    if (run === undefined) return { ...ABSENT, storage: txnRunAt(log.removed, zxid)?.storage ?? 'absent' };
+    if (run === undefined) {
+      // A server can apply a write of its epoch before it has logged it.
+      const isAhead = committed && epochOf(zxid) === log.view.currentEpoch && zxid > log.view.lastLoggedZxid;
+      return { ...ABSENT, storage: txnRunAt(log.removed, zxid)?.storage ?? 'absent', applied: applied && isAhead };
+    }
+
     if (!committed && isSuperseded(log, zxid, comparison.committed)) return { ...ABSENT, storage: 'obsolete' };
     return { storage: run.storage, committed, applied, isDiverged: isAbandoned || conflicts[i]?.has(zxid) === true };
   });

@@ -210,7 +210,7 @@ function describeRequest(
   reply: Message | undefined,
   source: ChartSource,
 ): Pick<Account, 'title' | 'summary'> {
-  const { names, ensemble, horizon } = source;
+  const { names, ensemble, cursor, horizon } = source;
   const { messages, node, at } = exchange;
   const [first] = messages;
   const client = isServer(ensemble, node) ? null : names.node(node);
@@ -233,8 +233,10 @@ function describeRequest(
   }
 
   const { leader, txn, fate, rows } = write;
-  const acks = messages.filter((each) => each.packet.type === 'ACK' && isRead(each, horizon.event)).length;
-  const hasOwnAck = notesOfType(exchange, 'log-synced').some((each) => each.node === leader);
+  const acks = messages.filter((each) => each.packet.type === 'ACK' && isRead(each, cursor.event)).length;
+  const hasOwnAck = notesOfType(exchange, 'log-synced').some(
+    (each) => each.node === leader && each.event <= cursor.event,
+  );
 
   // A server that gets the write from the next leader logs it too.
   const loggers = notesOfType(exchange, 'logged').filter(

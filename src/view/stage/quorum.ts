@@ -18,6 +18,12 @@ interface QuorumCounts {
   readonly nextQuorum: ReachableVoters | null;
 }
 
+export interface SideCount extends ReachableVoters {
+  readonly hasQuorum: boolean;
+  /** Whether it counts the next configuration's voters, because only they lack a quorum. */
+  readonly isNext: boolean;
+}
+
 const NO_VOTERS: ReachableVoters = { of: 'servers', voters: 0, together: 0, needed: 0 };
 
 /**
@@ -41,6 +47,12 @@ export function quorumViewModels(
   });
 
   return viewModels.reduce((best, viewModel) => (rankOf(viewModel) > rankOf(best) ? viewModel : best));
+}
+
+/** Returns the count that decides whether a side of a partition has a quorum. */
+export function countSide({ quorum, nextQuorum }: QuorumCounts): SideCount {
+  const lacking = [quorum, nextQuorum ?? quorum].find(({ together, needed }) => together < needed);
+  return { ...(lacking ?? quorum), hasQuorum: lacking === undefined, isNext: lacking === nextQuorum };
 }
 
 function majorityOf({ voters, groups }: QuorumVerifier, sids: readonly number[]): ReachableVoters {

@@ -24,9 +24,12 @@ interface Props {
 const STEP_US = 100_000;
 
 export function Countdowns({ countdowns, layout, clock, asking }: Props): ReactElement {
+  // The time that's left is rounded, and not the clock, so that a card agrees with the caption.
+  const end = countdowns[0]?.endsAt;
   const time = useSyncExternalStore(clock.subscribe, () =>
-    countdowns.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US,
+    end === undefined ? 0 : end - Math.round((end - clock.now()) / STEP_US) * STEP_US,
   );
+
   const readingOf = ({ kind, peer, endsAt, lengthUs, isOld }: Countdown): Reading => ({
     label: isOld ? COUNTDOWN_LABELS.old : COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
     part: (endsAt - time) / lengthUs,

@@ -1,6 +1,7 @@
 /** The number of voters and observers. */
 import { useState, type ReactElement } from 'react';
 import { RING_SERVERS_MAX } from '../../../../src/view/stage/sizes.ts';
+import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { showPopup } from '../../../run/navigate.ts';
@@ -74,7 +75,7 @@ export function EnsembleSizeSettings(): ReactElement {
         </Button>
       </div>
       <p>
-        {quorum.of === 'servers' && quorumSizeText(quorum.needed, quorum.voters)}{' '}
+        {quorum.of === 'servers' && quorumSizeText(quorum.needed, countMembers(servers, 'voter'))}{' '}
         {isRecorded ? CANNOT_RESIZE_TEXT : RESIZE_RESTARTS_TEXT}
       </p>
     </div>
@@ -85,7 +86,6 @@ export function EnsembleSizeSettings(): ReactElement {
 function useEnsembleSize(): [Size, (size: Size) => void] {
   const servers = useStore((state) => state.stage.servers);
   const [opening, setOpening] = useState<Size | null>(null);
-  const count = (kind: 'voter' | 'observer'): number => servers.filter(({ membership }) => membership === kind).length;
 
   const resize = (size: Size): void => {
     setOpening(size);
@@ -94,5 +94,9 @@ function useEnsembleSize(): [Size, (size: Size) => void] {
     );
   };
 
-  return [opening ?? { voters: count('voter'), observers: count('observer') }, resize];
+  return [opening ?? { voters: countMembers(servers, 'voter'), observers: countMembers(servers, 'observer') }, resize];
+}
+
+function countMembers(servers: StageViewModel['servers'], kind: 'voter' | 'observer'): number {
+  return servers.filter(({ membership }) => membership === kind).length;
 }
