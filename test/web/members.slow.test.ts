@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
+import { neededForQuorum } from '../../web/panes/ensemble/lookups.ts';
 import { buildReconfigRequest } from '../../web/panes/ensemble/members.ts';
 import { serverMenu } from '../../web/panes/ensemble/menus.ts';
-import { neededAcks } from '../../web/panes/logs/needed-acks.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
@@ -106,9 +106,9 @@ test('during a reconfig, the stage shows both quorums and which servers join and
   const { client, command } = buildReconfigRequest(stageOf(session), { joins: joiner, leaves: leaver });
   expect([client, command]).toEqual(['alice', 'reconfig -add server.6=s6:2888:3888;2181 -remove 3']);
   performClick(session, JSON.stringify({ [client!]: command }), session.time);
-  expect(neededAcks(stageOf(session))).toBe(3);
+  expect(neededForQuorum(stageOf(session))).toBe(3);
   const { stage } = stepUntil(session, (frame) => frame.stage.nextQuorum !== null);
-  expect(neededAcks(stage)).toBeNull();
+  expect(neededForQuorum(stage)).toBeNull();
   expect([stage.quorum, stage.nextQuorum]).toEqual(
     Array.from({ length: 2 }, () => ({ of: 'servers', voters: 5, together: 5, needed: 3 })),
   );

@@ -77,6 +77,7 @@ test.for([3, 5])(
 
 test.for([
   [3, [{ kill: 's3' }], 3, /^s3 is down, but nobody has noticed/],
+  [3, [{ stop: 's3' }], 3, /^s3 is shutting down, but nobody has noticed/],
   [3, [{ pause: 's3' }], 3, /^s3 is paused, but nobody has noticed/],
   [3, [{ isolate: 's3' }], 3, /^s3 has lost its quorum, but nobody has noticed/],
   [3, [{ kill: 'bob' }], 9, /^s3 leads\. bob’s session will expire/],
@@ -87,6 +88,26 @@ test.for([
   for (const line of lines) playTo(session, 3, line);
 
   expect(captionOf(frameAt(playTo(session, second), NOTHING))).toMatch(expected);
+});
+
+test('a write that waited for its client to reconnect doesn’t count toward the latency', () => {
+  const session = playTo(openGroup(5, 13), 3.184, { kill: 's5' });
+  const latencies = [4, 5, 6, 7, 8].flatMap((second) => {
+    const { latencyUs, latencyExtremes } = frameAt(playTo(session, second + 0.2), NOTHING).live;
+    return latencyExtremes?.[1].latencyUs ?? latencyUs ?? [];
+  });
+
+  expect(latencies.length).toBeGreaterThan(1);
+  expect(Math.max(...latencies)).toBeLessThan(20_000);
+});
+
+test('a long command that fails among background writes has its own chart', () => {
+  const session = playTo(openGroup(3), 3, { hold: { type: 'ACK', from: 'followers' } });
+  playTo(playTo(session, 3, { alice: `create /long ${'x'.repeat(60)}` }), 11);
+  const { steps } = activeBranch(session).eventLog.live;
+  const last = steps.findLast(({ facts }) => 'command' in facts && facts.command.startsWith('create /long'))!;
+
+  expect(chartAtCursor(session, { step: last.event }).chart!.rows[0]!.name).toBe('create');
 });
 
 test('a leader that resumes steps down when its countdown says', () => {

@@ -116,13 +116,10 @@ function chartClaims(session: Session, { last, quoted }: StoryRow): Claim[] {
   ];
 }
 
-/** With healthy disks and no recent reconnection, a write takes milliseconds, whoever waits for a lock. */
-function latencyClaims({ session, clicks }: Rest, { live }: Frame): Claim[] {
-  const hasReconnected = activeBranch(session).eventLog.entries.some(
-    ({ at, notes }) => session.time - at < 6e6 && notes.some(({ type }) => type === 'client-state'),
-  );
+/** With healthy disks, a write takes milliseconds, even if a client has just reconnected or waits for a lock. */
+function latencyClaims({ clicks }: Rest, { live }: Frame): Claim[] {
   const isSlowed = clicks.some(({ label }) => /Slow|Pause|Resume/.test(label));
-  if (live.latencyUs === null || hasReconnected || isSlowed) return [];
+  if (live.latencyUs === null || isSlowed) return [];
 
   const figures = [live.latencyUs, ...(live.latencyExtremes ?? []).map(({ latencyUs }) => latencyUs)];
   return [{ topic: 'latency', says: figures.join(), isTrue: Math.max(...figures) < 100_000 }];

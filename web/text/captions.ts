@@ -168,7 +168,12 @@ const ABSENCES: Readonly<Record<AbsentServer['why'], string>> = {
   destroyed: 'gone for good',
 };
 
-const LEADER_LOSSES = { down: 'is down', paused: 'is paused', 'no-quorum': 'has lost its quorum' } as const;
+const LEADER_LOSSES = {
+  stopping: 'is shutting down',
+  down: 'is down',
+  paused: 'is paused',
+  'no-quorum': 'has lost its quorum',
+} as const;
 
 const FAVORITE_WAITS: Readonly<Record<Favorite['awaits'], string>> = {
   votes: 'has enough votes, but is still waiting to receive them',

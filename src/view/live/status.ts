@@ -1,5 +1,6 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
 
+import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import {
@@ -40,7 +41,7 @@ export type Condition =
   | { readonly kind: 'not-started' }
   | { readonly kind: 'no-quorum' }
   /** The servers that could form a quorum are still following a leader that can't. */
-  | { readonly kind: 'unnoticed'; readonly leader: string; readonly why: 'down' | 'paused' | 'no-quorum' }
+  | { readonly kind: 'unnoticed'; readonly leader: string; readonly why: 'stopping' | 'down' | 'paused' | 'no-quorum' }
   | { readonly kind: 'electing'; readonly favorite: Favorite | null; readonly holdup: Holdup | null }
   /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
   | {
@@ -131,6 +132,8 @@ export function findCondition(
 
   if (quorum === null) return leaderlessCondition(ensemble);
   const { leader, members } = quorum;
+  if (isShuttingDown(world, leader.node)) return { kind: 'unnoticed', leader: leader.name, why: 'stopping' };
+
   if (clients.length > 0) {
     const dropped = clients.filter(({ client }) => !peek(world.parts, client).closing);
     const haveClosed = dropped.length === 0;

@@ -1,10 +1,12 @@
 /** Decides which exchange a chart draws: the one that the cursor or Story is at, or else the latest. */
 
+import { truncateText } from '../../base/text.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { findOpenStep } from '../live/election-steps.ts';
 import { progressViewModel } from '../live/progress.ts';
+import { COMMAND_LENGTH_MAX } from '../live/request-steps.ts';
 import type { Step } from '../live/steps.ts';
 import { countUpToEvent, entriesUpTo, firstIndexBeyond } from '../record/binary-search.ts';
 import { exchangeBehind, type ExchangeIndex } from './exchange-index.ts';
@@ -86,9 +88,9 @@ export function exchangeOfStep(
   );
 
   const own = since.find(({ node, messages: [first] }) => {
-    return (
-      node === sequence.node && first?.packet.type === 'OP' && operationText(first.packet.operation) === facts.command
-    );
+    if (node !== sequence.node || first?.packet.type !== 'OP') return false;
+
+    return truncateText(operationText(first.packet.operation), COMMAND_LENGTH_MAX) === facts.command;
   });
 
   const isAboutItsWrite = facts.kind === 'proposal' || facts.kind === 'ack' || facts.kind === 'commit';

@@ -10,7 +10,7 @@ import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import * as words from '../../text/election.ts';
 import { classNames } from '../ensemble/scene/context.tsx';
-import { tallyVotes } from '../ensemble/lookups.ts';
+import { neededForQuorum, tallyVotes } from '../ensemble/lookups.ts';
 import { SkipToResult } from './SkipToResult.tsx';
 import { VoteComparisonTable } from './VoteComparisonTable.tsx';
 import './election.css';
@@ -61,7 +61,7 @@ function headline(ballots: readonly VoteTally[], picked: number, leader: ServerV
 }
 
 function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly picked: number }): ReactElement {
-  const { servers, election, quorum } = stage;
+  const { servers, election } = stage;
   const voters = isGrouped(stage) ? [] : servers.filter(({ membership }) => membership === 'voter');
   const { candidate: favorite, votes } = tallyVotes(stage).at(0) ?? { candidate: '', votes: 0 };
   const knowing = election.ballots.flatMap(({ name, candidate, isFinalizing }) =>
@@ -72,7 +72,7 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
   const short = (name: string): string =>
     isDense ? String(servers.find((server) => server.name === name)?.sid ?? name) : name;
   const hasResult = servers.some(({ votedFor }) => votedFor === favorite);
-  const counts = quorum.of === 'servers';
+  const needed = neededForQuorum(stage);
   return (
     <div className="election-block">
       <div className="election-row">
@@ -80,7 +80,7 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
         <p>
           {[
             ...(rounds.length === 1 ? rounds.map(words.roundText) : []),
-            ...(counts ? [words.votesToWinText(quorum.needed)] : []),
+            ...(needed === null ? [] : [words.votesToWinText(needed)]),
           ].join(', ')}
         </p>
       </div>
@@ -117,7 +117,7 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
           ))}
         </tbody>
       </table>
-      {counts && !hasResult && <p>{words.electionProgressText(favorite, votes, quorum.needed, knowing)}</p>}
+      {needed !== null && !hasResult && <p>{words.electionProgressText(favorite, votes, needed, knowing)}</p>}
     </div>
   );
 }

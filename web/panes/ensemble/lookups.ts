@@ -7,6 +7,14 @@ export function nodeName({ servers, clients }: Pick<StageViewModel, 'servers' | 
   return [...servers, ...clients].find((each) => each.node === node)?.name ?? '';
 }
 
+/**
+ * Returns how many acks or votes make a quorum. It's null if no single number decides: servers have weights or groups,
+ * or a reconfiguration needs two quorums.
+ */
+export function neededForQuorum({ quorum, nextQuorum }: StageViewModel): number | null {
+  return quorum.of === 'servers' && nextQuorum === null ? quorum.needed : null;
+}
+
 export function isStopped({ role }: ServerViewModel): boolean {
   return role === 'down' || role === 'off';
 }

@@ -11,7 +11,7 @@ import { setSelection } from '../../run/select.ts';
 import { goTo } from '../../run/controller.ts';
 import { useStore } from '../../store/store.ts';
 import * as words from '../../text/logs.ts';
-import { neededAcks } from './needed-acks.ts';
+import { neededForQuorum } from '../ensemble/lookups.ts';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
 
 interface Props {
@@ -96,7 +96,7 @@ export function LogLine({
 }
 
 export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'row'>): ReactElement {
-  const needed = useStore(({ stage }) => neededAcks(stage));
+  const needed = useStore(({ stage }) => neededForQuorum(stage));
   const [lead, rest] =
     callout !== null ? ['', callout.text] : remark === null ? ['', ''] : words.describeLogStatus(remark, needed);
   return (

@@ -8,7 +8,7 @@ import { useStore } from '../../store/store.ts';
 import { listText } from '../../text/lists.ts';
 import { columnTitle, describeColumn, isPlainFork, lagText, LOGS_TEXT, progressText } from '../../text/logs.ts';
 import { LogRowStatus } from './LogLine.tsx';
-import { neededAcks } from './needed-acks.ts';
+import { neededForQuorum } from '../ensemble/lookups.ts';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
 import { withoutZeros } from '../../text/application.ts';
 
@@ -64,7 +64,7 @@ export function LatestRecords({
   readonly logs: LogViewModel;
   readonly selection: readonly boolean[];
 }): ReactElement {
-  const needed = useStore(({ stage }) => neededAcks(stage));
+  const needed = useStore(({ stage }) => neededForQuorum(stage));
   const columns = [...logs.columns.entries()];
   const selected = columns.findLastIndex(([i, { txn }]) => txn !== null && selection[i] === true);
   const upToLast = selected === -1 ? columns : columns.slice(0, selected + 1);

@@ -7,7 +7,7 @@ import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
 import { dropSharedPrefix, measureText, shortenToFit } from '../layout/text-fit.ts';
-import { tallyVotes } from '../lookups.ts';
+import { neededForQuorum, tallyVotes } from '../lookups.ts';
 import { classNames, type SceneView } from './context.tsx';
 import './captions.css';
 
@@ -76,7 +76,7 @@ export function findCount(stage: StageViewModel): Count | null {
   const [favorite] = tallyVotes(stage);
   if (favorite === undefined || favorite.votes === 0) return null;
 
-  const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
+  const needed = neededForQuorum(stage);
   const names = stage.servers.map(({ name }) => name);
   return {
     name: dropSharedPrefix(favorite.candidate, names),
