@@ -34,7 +34,7 @@ const REAL_CLIENTS: Labels = [
   ['writes', '`setData` per second, under the same load'],
   ['write-p50', 'Median latency of sequential `setData`'],
   ['opened-10000', 'Sessions opened per second, up to 10,000'],
-  ['memory-10000', 'Memory with 10,000 sessions'],
+  ['memory-10000', 'Memory with 10,000 sessions, after 100,000 writes'],
 ];
 
 export function benchmarksPage(measured: Measurements): string {
