@@ -143,7 +143,16 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
   'held-up': ({ wait, failing, stuck }, run) => {
     if (failing !== null) return run.find('left-role', failing.name).length >= 1 && run.find('left-role').length >= 2;
     if (stuck !== null) return run.isRunning(stuck.name) && acted(run, stuck.stalledThread === null ? 'disk' : 'stall');
-    return wait!.names.every((name) => run.isRunning(name) && isInContact(run, name));
+
+    // After a cut, a server can belong to a neighbor's majority without reaching one itself.
+    const centers = run.servers.filter((each) => run.isRunning(each) && isInContact(run, each));
+    const isWinner = (name: string): boolean => leaders(run).includes(name) && !run.server(name).serving;
+    return wait!.names.every(
+      (name) =>
+        run.isRunning(name) &&
+        centers.some((center) => run.reaches(center, name)) &&
+        (!wait!.timer.startsWith('quorum-') || isWinner(name)),
+    );
   },
   forming: ({ server }, run) => leaders(run).includes(server) && !run.server(server).serving,
   electing: ({ isFirst }, run) => leaders(run).length === 0 && isFirst === (run.find('established').length === 0),

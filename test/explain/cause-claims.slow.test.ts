@@ -20,9 +20,9 @@ await loadPrograms('program: app.ts');
 
 /**
  * These are too rare for a small sample: a cause with "yet", a cut that follows a pause, the second follower of a
- * silent leader, and a taken lock behind a fault.
+ * silent leader, a taken lock behind a fault, and a winner that reaches no majority.
  */
-const RARE_SEEDS = [5011, 5111, 5262, 5019];
+const RARE_SEEDS = [5011, 5111, 5262, 5019, 17];
 
 const NO_REPLAYS = {
   sentences: [],

@@ -6,8 +6,10 @@ import { parseZxid } from '../../src/base/zxid.ts';
 import { findWorkingQuorum } from '../../src/ensemble/health.ts';
 import type { Frame } from '../../src/view/frame.ts';
 import { recordFill } from '../../src/view/logs/record-fill.ts';
-import { overlayTrees } from '../../src/view/znodes/overlay.ts';
+import { overlayTrees, type Overlay } from '../../src/view/znodes/overlay.ts';
 import { collectZnodeFacts } from '../../src/view/znodes/znode-facts.ts';
+import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
+import { sortedListOf } from '../../src/zookeeper/server/tree/name-set.ts';
 import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
@@ -37,6 +39,21 @@ function* framesOf(id: string, stride: number): Generator<[Session, Frame]> {
   }
 }
 
+/** Returns the children that Znodes shows for a server, written as on a card. */
+function listChildren(overlay: Overlay, path: string, node: number): string {
+  const { ensemble, shown } = overlay;
+  const names = shown.flatMap(({ refs }) => {
+    const parent = nodeAt(ensemble.world.parts, refs, path);
+    return parent === null ? [] : sortedListOf(parent.children);
+  });
+  const isHeld = (name: string): boolean =>
+    collectZnodeFacts(overlay, `${path}/${name}`).versions.some(
+      ({ state, nodes }) => state !== null && nodes.includes(node),
+    );
+
+  return `[${[...new Set(names)].filter(isHeld).toSorted().join(', ')}]`;
+}
+
 function* compareCopies(session: Session, { stage }: Frame): Generator<string> {
   const overlay = overlayTrees(session.cursor.ensemble, activeBranch(session).eventLog, -1);
   for (const { node, znode: card } of stage.subject?.servers ?? []) {
@@ -45,6 +62,13 @@ function* compareCopies(session: Session, { stage }: Frame): Generator<string> {
         ? undefined
         : collectZnodeFacts(overlay, card.path).versions.find(({ nodes }) => nodes.includes(node));
     if (card === null || version === undefined) continue;
+
+    // A card that lists children says whether that list is stale, and Znodes has a row for each child.
+    if (card.value === listChildren(overlay, card.path, node)) {
+      const differs = overlay.shown.some((other) => listChildren(overlay, card.path, other.node) !== card.value);
+      if (card.isStale && !differs) yield `the children of ${card.path} are stale on a card, but agree in Znodes`;
+      continue;
+    }
 
     const committed = card.value === null ? 'missing' : card.isStale ? 'stale' : 'current';
     const onCard = card.isAbandoned ? 'abandoned' : card.isUncommitted ? 'uncommitted' : committed;

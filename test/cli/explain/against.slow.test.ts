@@ -78,7 +78,7 @@ test(
       /s1 purges \d+ files?\s+Recovery needs snapshot [\d.]+ and everything after it, but the purge deletes\s+log\./,
     );
 
-    expect(stdout).toContain(`${file}:${line}\n    - const files`);
+    expect(stdout).toContain(`${file}:${line}\n    - ...logs.filter(({ zxid }) => zxid < firstLog),`);
   },
 );
 
