@@ -13,7 +13,7 @@ const LEADER_STAGE_TEXT: Readonly<Record<LeaderStage, string>> = {
   'current-epoch': 'saving the new epoch to disk',
   'newleader-ack': 'synchronizing followers and waiting for a quorum to ack NEWLEADER',
   'start-server': 'starting to serve clients',
-  broadcast: 'proposing and committing writes',
+  broadcast: 'proposing writes, and committing those that a quorum acks',
   shutdown: 'stepping down',
 };
 
@@ -40,7 +40,7 @@ const HANDLER_STAGE_TEXT: Readonly<Record<HandlerStage, string>> = {
   'epoch-ack': 'accepted the epoch',
   'config-lock': 'waiting for the leader to save a configuration',
   sync: 'synchronizing',
-  'first-ack': 'was sent its missing transactions',
+  'first-ack': 'waiting for its ack of NEWLEADER',
   'newleader-ack': 'acked NEWLEADER',
   startup: 'waiting for the leader to start serving',
   main: 'up to date',

@@ -59,6 +59,18 @@ async function replace(
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
+  test('the size menu counts a destroyed voter as failed', { tags: ['full'] }, async () => {
+    const page = await openAt(740, 'basics/live-ensemble');
+    await chooseAction(page, 's1', /^Membership/, /^Destroy/);
+    await node(page, /^s1 /).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: /^\d servers$/ }).click();
+
+    expect(await page.getByText(/^The quorum is/).textContent()).toMatch(/^The quorum is 2, so no server can fail\./);
+    expect(
+      await page.getByRole('radiogroup', { name: 'Voters' }).getByRole('radio', { checked: true }).textContent(),
+    ).toBe('3');
+  });
+
   test(
     'three of five servers are replaced under load, with a crash on the way, and the saved file is the same run',
     { tags: ['full'] },

@@ -140,6 +140,21 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
   });
 
+  test('a card rounds its countdown as the caption does', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/first-steps&e=1', LAPTOP);
+    await dropText(page, 'name: Silent leader\nscript: [{ until: all serving }, { wait: 1s }, { isolate: s3 }]');
+    await titled(page, 'Silent leader').waitFor();
+    const sentence = page.locator('.timeline-caption', { hasText: 'will give up on s3 in' });
+
+    // These moments cover one tenth of a second.
+    for (const time of ['5.02', '5.04', '5.06', '5.08', '5.10']) {
+      await runCommand(page, `${time}s`);
+      await page.getByText(`${time}0000 s`).waitFor();
+      const left = /in ([\d.]+ s)/.exec((await sentence.textContent())!)![1];
+      await expect.poll(() => page.locator('.countdown.is-for-server b').allTextContents()).toContain(left);
+    }
+  });
+
   test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
     const page = await open('#s=basics/first-steps&e=1', LAPTOP);
     const script =

@@ -8,6 +8,8 @@ import type { StageViewModel } from '../../src/view/stage/stage.ts';
 import { neededForQuorum } from '../../web/panes/ensemble/lookups.ts';
 import { buildReconfigRequest } from '../../web/panes/ensemble/members.ts';
 import { serverMenu } from '../../web/panes/ensemble/menus.ts';
+import { findHeadway } from '../../web/panes/ensemble/scene/server-groups.ts';
+import { ensembleSizeLabel } from '../../web/text/ensemble.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
@@ -124,6 +126,30 @@ test('during a reconfig, the stage shows both quorums and which servers join and
 
   for (const name of ['s1', 's2', 's6']) performClick(session, `{"kill":"${name}"}`, session.time);
   expect(stageOf(session)).toMatchObject({ quorum: { together: 3 }, nextQuorum: { together: 2 } });
+});
+
+test('the vote meter has no single quorum during a reconfig', () => {
+  const session = started();
+  choose(session, 's5', 'Kill');
+  const { stage } = stepUntil(session, (frame) => frame.stage.election.ballots.length === 4);
+  const neededWith = (nextQuorum: StageViewModel['nextQuorum']) =>
+    findHeadway({ ...stage, nextQuorum }, stage.servers)!.needed;
+
+  expect([neededWith(null), neededWith(stage.quorum)]).toEqual([3, null]);
+});
+
+test('a destroyed voter still counts as a voter, and a non-member doesn’t', () => {
+  const session = started();
+  choose(session, 's1', 'Make it an observer');
+  wait(session);
+  choose(session, 's2', 'Remove from the ensemble');
+  wait(session);
+  expect(ensembleSizeLabel(stageOf(session), false)).toBe('3 + 1 observer');
+
+  choose(session, 's3', 'Destroy the machine');
+  choose(session, 's5', 'Kill');
+  const { stage } = stepUntil(session, (frame) => frame.stage.election.ballots.length > 0);
+  expect(findHeadway(stage, stage.servers)!.total).toBe(3);
 });
 
 test('a wiped server starts empty and synchronizes all data again', () => {

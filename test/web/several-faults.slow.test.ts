@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '../../src/view/frame.ts';
 import { countSide } from '../../src/view/stage/quorum.ts';
+import { overlayTrees } from '../../src/view/znodes/overlay.ts';
+import { collectZnodeFacts } from '../../src/view/znodes/znode-facts.ts';
 import { tallyVotes } from '../../web/panes/ensemble/lookups.ts';
 import { keepSequenceNumber } from '../../web/panes/ensemble/scene/znode-text.ts';
 import { placeFaultLabels } from '../../web/panes/timeline/fault-labels.ts';
@@ -77,6 +79,7 @@ test.for([3, 5])(
 
 test.for([
   [3, [{ kill: 's3' }], 3, /^s3 is down, but nobody has noticed/],
+  [3, [{ kill: 's3' }], 3.001, /^The servers are waiting for a leader with a quorum/],
   [3, [{ stop: 's3' }], 3, /^s3 is shutting down, but nobody has noticed/],
   [3, [{ pause: 's3' }], 3, /^s3 is paused, but nobody has noticed/],
   [3, [{ isolate: 's3' }], 3, /^s3 has lost its quorum, but nobody has noticed/],
@@ -99,6 +102,17 @@ test('a write that waited for its client to reconnect doesn’t count toward the
 
   expect(latencies.length).toBeGreaterThan(1);
   expect(Math.max(...latencies)).toBeLessThan(20_000);
+});
+
+test('a leader’s fast clock gives no countdown to a client that keeps writing', () => {
+  const session = playTo(openGroup(5), 3, { clock: { server: 's5', speed: '1000%' } });
+  const secondsLeft = [12, 12.4, 12.8].map((second) => {
+    playTo(session, second);
+    const overlay = overlayTrees(session.cursor.ensemble, activeBranch(session).eventLog, -1);
+    return collectZnodeFacts(overlay, '/online/alice').versions[0]!.state!.expiresIn;
+  });
+
+  expect(secondsLeft).toEqual([null, null, null]);
 });
 
 test('a long command that fails among background writes has its own chart', () => {

@@ -195,7 +195,7 @@ export function conditionText(condition: Condition, time: number): string {
       return `${condition.leader} ${LEADER_LOSSES[condition.why]}, but nobody has noticed yet.`;
     case 'electing':
       if (condition.holdup !== null) return holdupText(condition.holdup, time);
-      if (condition.favorite === null) return 'No leader has a quorum yet.';
+      if (condition.favorite === null) return 'The servers are waiting for a leader with a quorum.';
       return `${condition.favorite.name} ${FAVORITE_WAITS[condition.favorite.awaits]}.`;
     case 'reconnecting': {
       if (condition.haveClosed) {

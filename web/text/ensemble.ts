@@ -246,10 +246,9 @@ export function quorumNote({ quorum, nextQuorum, servers }: StageViewModel): str
 /** Such as `9 + 1 observer`, or `5 servers in 3 sites`. */
 export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: boolean): string {
   const observers = servers.filter(({ membership }) => membership === 'observer').length;
+  const voters = servers.filter(({ membership }) => membership === 'voter').length;
   const size =
-    observers === 0
-      ? pluralize(servers.length, 'server')
-      : `${servers.length - observers} + ${pluralize(observers, 'observer')}`;
+    observers === 0 ? pluralize(servers.length, 'server') : `${voters} + ${pluralize(observers, 'observer')}`;
   const inUse = sites.filter((site) => site.servers.length > 0).length;
   return inUse < 2 || isShort ? size : `${size} in ${inUse} sites`;
 }

@@ -7,7 +7,7 @@ import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
 import { dropSharedPrefix, measureText, shortenToFit } from '../layout/text-fit.ts';
-import { neededForQuorum, tallyVotes } from '../lookups.ts';
+import { countVoters, neededForQuorum, tallyVotes } from '../lookups.ts';
 import { classNames, type SceneView } from './context.tsx';
 import './captions.css';
 
@@ -29,7 +29,7 @@ export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElem
   const { subject: box } = layout.rooms;
   const count = findCount(stage);
   const lines = listSubjects(view).slice(0, box.height / CAPTION_LINE_HEIGHT);
-  const voters = stage.servers.filter(({ membership }) => membership === 'voter').length;
+  const voters = countVoters(stage);
   return (
     <>
       <p className="scene-subject" style={boxStyle(box)}>

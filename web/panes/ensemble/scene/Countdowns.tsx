@@ -21,15 +21,11 @@ interface Props {
   readonly asking: readonly { readonly node: number }[];
 }
 
-const STEP_US = 100_000;
-
 export function Countdowns({ countdowns, layout, clock, asking }: Props): ReactElement {
-  // The time that's left is rounded, and not the clock, so that a card agrees with the caption.
-  const end = countdowns[0]?.endsAt;
-  const time = useSyncExternalStore(clock.subscribe, () =>
-    end === undefined ? 0 : end - Math.round((end - clock.now()) / STEP_US) * STEP_US,
-  );
+  // Draws again only when a figure changes.
+  useSyncExternalStore(clock.subscribe, () => countdowns.map(({ endsAt }) => tenthsText(endsAt - clock.now())).join());
 
+  const time = clock.now();
   const readingOf = ({ kind, peer, endsAt, lengthUs, isOld }: Countdown): Reading => ({
     label: isOld ? COUNTDOWN_LABELS.old : COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
     part: (endsAt - time) / lengthUs,

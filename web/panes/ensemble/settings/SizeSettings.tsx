@@ -2,6 +2,7 @@
 import { useState, type ReactElement } from 'react';
 import { RING_SERVERS_MAX } from '../../../../src/view/stage/sizes.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
+import { countVoters } from '../lookups.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { showPopup } from '../../../run/navigate.ts';
@@ -84,7 +85,8 @@ export function EnsembleSizeSettings(): ReactElement {
 
 /** While a new size is still opening, the next click builds on it. */
 function useEnsembleSize(): [Size, (size: Size) => void] {
-  const servers = useStore((state) => state.stage.servers);
+  const voters = useStore(({ stage }) => countVoters(stage));
+  const observers = useStore(({ stage }) => countMembers(stage.servers, 'observer'));
   const [opening, setOpening] = useState<Size | null>(null);
 
   const resize = (size: Size): void => {
@@ -94,7 +96,7 @@ function useEnsembleSize(): [Size, (size: Size) => void] {
     );
   };
 
-  return [opening ?? { voters: countMembers(servers, 'voter'), observers: countMembers(servers, 'observer') }, resize];
+  return [opening ?? { voters, observers }, resize];
 }
 
 function countMembers(servers: StageViewModel['servers'], kind: 'voter' | 'observer'): number {
