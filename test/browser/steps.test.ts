@@ -147,11 +147,11 @@ suite('browser', findChromium(), (chromium) => {
     const sentence = page.locator('.timeline-caption', { hasText: 'will give up on s3 in' });
 
     // These moments cover one tenth of a second.
-    for (const time of ['5.02', '5.04', '5.06', '5.08', '5.10']) {
+    for (const time of ['5.020', '5.051', '5.080']) {
       await runCommand(page, `${time}s`);
-      await page.getByText(`${time}0000 s`).waitFor();
+      await page.getByText(`${time}000 s`).waitFor();
       const left = /in ([\d.]+ s)/.exec((await sentence.textContent())!)![1];
-      await expect.poll(() => page.locator('.countdown.is-for-server b').allTextContents()).toContain(left);
+      await expect.poll(() => page.locator('.countdown.is-for-server b', { hasText: left! }).count()).toBe(2);
     }
   });
 
