@@ -51,6 +51,7 @@ export const VOTE_TEXT = {
   last: (candidate: string): string => `the last is for ${candidate}`,
   some: 'a vote',
   repeated: 'nothing changes',
+  withReplies: (summary: string): string => `${summary}, plus replies`,
   candidates: (names: Names): string => (names.length === 0 ? 'who leads?' : `for ${list(names, 'candidate')}`),
 } as const;
 

@@ -21,7 +21,7 @@ import { findLatestStep } from '../../web/worker/live/steps.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
-import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
+import { activeBranch, cursorEvent, extendBranch, type Session } from '../../web/worker/session.ts';
 import { repeats } from '../support/sample.ts';
 import { describePlan, planFaults, playPlan } from './generated-faults.ts';
 import { openLive, playTo } from './live-run.ts';
@@ -113,6 +113,18 @@ test('a leader’s fast clock gives no countdown to a client that keeps writing'
   });
 
   expect(secondsLeft).toEqual([null, null, null]);
+});
+
+test('a session whose end is committed owns nothing, although the trees still have its znode', () => {
+  const session = playTo(openGroup(3), 3, { isolate: 'alice' });
+  const { commits, live } = activeBranch(session).eventLog;
+  const hasEnded = (): boolean => commits.txns.some(({ txn }) => txn.body.type === 'closeSession');
+  while (!hasEnded()) extendBranch(session, 30e6, 1);
+
+  session.time = session.cursor.ensemble.world.now;
+  performClick(session, '{"kill":"alice"}', session.time);
+  const owned = live.steps.flatMap(({ facts }) => (facts.kind === 'fault' ? [facts.owned] : []));
+  expect(owned).toEqual([['/online/alice'], []]);
 });
 
 test('a long command that fails among background writes has its own chart', () => {

@@ -162,7 +162,7 @@ const ABSENCES: Readonly<Record<AbsentServer['why'], string>> = {
   paused: 'paused',
   'cut-off': 'cut off',
   looking: 'looking for a leader',
-  joining: 'catching up',
+  joining: 'not in sync yet',
   behind: 'behind',
   diverged: 'out of sync',
   destroyed: 'gone for good',

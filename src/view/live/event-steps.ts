@@ -15,7 +15,7 @@ import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { hasPrograms } from '../application/history.ts';
 import { bestInformedServer } from '../application/roles.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog, KeyEvent } from '../record/event-log.ts';
 import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { stageViewModel } from '../stage/stage.ts';
@@ -86,7 +86,7 @@ function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null 
  * more, isolating it counts too.
  */
 function listOutlastingZnodes(
-  { sessionOwners, live }: EventLog,
+  { sessionOwners, live, commits }: EventLog,
   ensemble: Ensemble,
   { isOnClients, freezes, verb, targets }: FaultAction,
 ): string[] {
@@ -100,8 +100,15 @@ function listOutlastingZnodes(
   const nodes = ensemble.clients.flatMap(({ name, node }) =>
     node === record.node || targets.includes(name) ? node : [],
   );
+
+  // A tree keeps the znodes until its server applies the commit.
+  const hasEnded = (session: string): boolean =>
+    entriesUpTo(commits.txns, record.id).some(
+      ({ txn }) => txn.session === session && bodyOf(txn).type === 'closeSession',
+    );
+
   return [...sessionOwners].flatMap(([session, owner]) =>
-    nodes.includes(owner) ? ephemeralsOf(parts, server.refs, session) : [],
+    nodes.includes(owner) && !hasEnded(session) ? ephemeralsOf(parts, server.refs, session) : [],
   );
 }
 

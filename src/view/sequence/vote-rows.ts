@@ -132,5 +132,8 @@ function summarize(ballots: readonly Ballot[], exchange: Exchange, { names }: Ch
   const candidates = distinct((cast.length > 0 ? cast : ballots).map(({ vote }) => vote.leader)).filter(
     (sid) => sid >= 0,
   );
-  return VOTE_TEXT.candidates(candidates.sort((a, b) => a - b).map(names.server));
+  const summary = VOTE_TEXT.candidates(candidates.sort((a, b) => a - b).map(names.server));
+
+  const namesOthers = ballots.some(({ vote }) => vote.leader >= 0 && !candidates.includes(vote.leader));
+  return namesOthers ? VOTE_TEXT.withReplies(summary) : summary;
 }
