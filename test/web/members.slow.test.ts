@@ -150,6 +150,7 @@ test('a destroyed voter still counts as a voter, and a non-member doesn’t', ()
   choose(session, 's5', 'Kill');
   const { stage } = stepUntil(session, (frame) => frame.stage.election.ballots.length > 0);
   expect(findHeadway(stage, stage.servers)!.total).toBe(3);
+  expect(ensembleSizeLabel(stage, false)).toBe('3 + 1 observer');
 });
 
 test('a wiped server starts empty and synchronizes all data again', () => {

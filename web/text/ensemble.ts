@@ -5,6 +5,7 @@ import type { RejoinProgress } from '../../src/view/live/rejoins.ts';
 import type { ZnodeCopy } from '../../src/view/lesson/server-data.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
 import type { ClientViewModel, DisplayRole, ServerViewModel } from '../../src/view/stage/nodes.ts';
+import { ensembleSize } from '../../src/view/stage/sizes.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
 import type { ClientSubject, ServerSubject } from '../../src/view/stage/subject.ts';
 import { truncateText } from '../../src/base/text.ts';
@@ -244,9 +245,9 @@ export function quorumNote({ quorum, nextQuorum, servers }: StageViewModel): str
 }
 
 /** Such as `9 + 1 observer`, or `5 servers in 3 sites`. */
-export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: boolean): string {
-  const observers = servers.filter(({ membership }) => membership === 'observer').length;
-  const voters = servers.filter(({ membership }) => membership === 'voter').length;
+export function ensembleSizeLabel(stage: StageViewModel, isShort: boolean): string {
+  const { servers, sites } = stage;
+  const { voters, observers } = ensembleSize(stage);
   const size =
     observers === 0 ? pluralize(servers.length, 'server') : `${voters} + ${pluralize(observers, 'observer')}`;
   const inUse = sites.filter((site) => site.servers.length > 0).length;

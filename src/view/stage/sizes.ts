@@ -1,4 +1,17 @@
-/** How much the picture shows of an ensemble, by its number of servers. */
+/** An ensemble's size, and how much the picture shows of it. */
+
+import type { StageViewModel } from './stage.ts';
+
+export interface EnsembleSize {
+  readonly voters: number;
+  readonly observers: number;
+}
+
+/** A destroyed voter still counts, because it's in the configuration. */
+export function ensembleSize({ quorum, servers }: StageViewModel): EnsembleSize {
+  const count = (kind: string): number => servers.filter(({ membership }) => membership === kind).length;
+  return { voters: quorum.of === 'servers' ? quorum.voters : count('voter'), observers: count('observer') };
+}
 
 /** Up to this many, each server shows its copy of a znode. */
 export const DETAILED_SERVERS_MAX = 6;

@@ -29,6 +29,13 @@ test.for([
   expect(commandsFromQuery(query, state).map(({ label }) => label)).toEqual(labels);
 });
 
+test('a new size keeps a destroyed voter', () => {
+  const stage = { ...state.stage, servers: state.stage.servers.slice(1) };
+  expect(commandsFromQuery('1 observer', { ...state, stage })[0]!.label).toBe(
+    'Start over with 3 servers and 1 observer',
+  );
+});
+
 test.for([
   ['/app/config', [], ['/app/config']],
   ['/pay', ['/topics/payments'], ['/topics/payments', '/pay']],

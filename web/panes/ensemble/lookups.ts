@@ -15,11 +15,6 @@ export function neededForQuorum({ quorum, nextQuorum }: StageViewModel): number 
   return quorum.of === 'servers' && nextQuorum === null ? quorum.needed : null;
 }
 
-/** Counts the configuration's voters, which include destroyed machines. */
-export function countVoters({ quorum, servers }: StageViewModel): number {
-  return quorum.of === 'servers' ? quorum.voters : servers.filter(({ membership }) => membership === 'voter').length;
-}
-
 export function isStopped({ role }: ServerViewModel): boolean {
   return role === 'down' || role === 'off';
 }

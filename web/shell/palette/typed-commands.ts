@@ -2,6 +2,7 @@
  * Commands made from the query itself: a zxid, a time, an event number, an ensemble size, a zkCli command, or a script
  * line.
  */
+import { ensembleSize } from '../../../src/view/stage/sizes.ts';
 import { COMMAND_NAMES } from '../../../src/zookeeper/client/zkcli.ts';
 import { SERVERS_MAX, setEnsembleSize } from '../../panes/ensemble/actions.ts';
 import { performLine } from '../../run/perform-action.ts';
@@ -45,10 +46,10 @@ export function commandsFromQuery(query: string, state: State): PaletteCommand[]
 
 function resizeCommands(text: string, { run, stage }: State): PaletteCommand[] {
   const [, digits, kind = ''] = /^(?:\w+ )?(\d{1,2}) ?(server|voter|node|observer)s?$/i.exec(text) ?? [];
-  const countOf = (wanted: string): number => stage.servers.filter(({ membership }) => membership === wanted).length;
+  const current = ensembleSize(stage);
   const isObservers = kind.toLowerCase() === 'observer';
-  const voters = isObservers ? countOf('voter') : Number(digits);
-  const observers = isObservers ? Number(digits) : countOf('observer');
+  const voters = isObservers ? current.voters : Number(digits);
+  const observers = isObservers ? Number(digits) : current.observers;
   if (
     digits === undefined ||
     /^add /i.test(text) ||

@@ -1,5 +1,6 @@
 /** The captions beside the servers: one names the picture's subject, and the other has its only count. */
 import type { ReactElement } from 'react';
+import { ensembleSize } from '../../../../src/view/stage/sizes.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { ELECTION_TEXT, electionCaption, loneVoterCaption, voteCountText } from '../../../text/election.ts';
@@ -7,7 +8,7 @@ import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
 import { dropSharedPrefix, measureText, shortenToFit } from '../layout/text-fit.ts';
-import { countVoters, neededForQuorum, tallyVotes } from '../lookups.ts';
+import { neededForQuorum, tallyVotes } from '../lookups.ts';
 import { classNames, type SceneView } from './context.tsx';
 import './captions.css';
 
@@ -29,7 +30,7 @@ export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElem
   const { subject: box } = layout.rooms;
   const count = findCount(stage);
   const lines = listSubjects(view).slice(0, box.height / CAPTION_LINE_HEIGHT);
-  const voters = countVoters(stage);
+  const { voters } = ensembleSize(stage);
   return (
     <>
       <p className="scene-subject" style={boxStyle(box)}>

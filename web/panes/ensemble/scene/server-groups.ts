@@ -4,10 +4,11 @@
  */
 import { groupByKey } from '../../../../src/view/logs/collapse.ts';
 import type { DisplayRole, ServerViewModel } from '../../../../src/view/stage/nodes.ts';
+import { ensembleSize } from '../../../../src/view/stage/sizes.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { tallyLabel } from '../../../text/election.ts';
 import { faultWords, GROUP_TEXT, roleName, serverTags, shownEpoch } from '../../../text/ensemble.ts';
-import { countVoters, isStopped, neededForQuorum, serverFaults, tallyVotes } from '../lookups.ts';
+import { isStopped, neededForQuorum, serverFaults, tallyVotes } from '../lookups.ts';
 
 const CANDIDATES_MAX = 3;
 const ROLE_ORDER: readonly DisplayRole[] = ['leading', 'looking', 'down', 'off', 'starting', 'following', 'observing'];
@@ -70,7 +71,7 @@ export function findHeadway(stage: StageViewModel, servers: readonly ServerViewM
   }
 
   if (favorite.votes === 0) return null;
-  const total = countVoters(stage);
+  const total = ensembleSize(stage).voters;
   const needed = neededForQuorum(stage);
   return { text: tallyLabel(favorite.candidate, favorite.votes, total), count: favorite.votes, total, needed };
 }

@@ -1,8 +1,6 @@
 /** The number of voters and observers. */
 import { useState, type ReactElement } from 'react';
-import { RING_SERVERS_MAX } from '../../../../src/view/stage/sizes.ts';
-import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
-import { countVoters } from '../lookups.ts';
+import { ensembleSize, RING_SERVERS_MAX, type EnsembleSize } from '../../../../src/view/stage/sizes.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { showPopup } from '../../../run/navigate.ts';
@@ -13,15 +11,11 @@ import './settings.css';
 
 const SIZES = [1, 2, 3, 4, 5, 7, 9, 15, 31, 51, SERVERS_MAX];
 
-interface Size {
-  readonly voters: number;
-  readonly observers: number;
-}
-
 export function EnsembleSizeSettings(): ReactElement {
   const { servers, quorum, freeName } = useStore((state) => state.stage);
   const isRecorded = useStore((state) => (state.run?.recorded ?? null) !== null);
   const [{ voters, observers }, resize] = useEnsembleSize();
+  const existingVoters = servers.filter(({ membership }) => membership === 'voter').length;
   const sizes = [...new Set([...SIZES, voters])].sort((a, b) => a - b);
   const stepper = (label: string, icon: 'plus' | 'minus', to: number): ReactElement => (
     <Button
@@ -76,7 +70,7 @@ export function EnsembleSizeSettings(): ReactElement {
         </Button>
       </div>
       <p>
-        {quorum.of === 'servers' && quorumSizeText(quorum.needed, countMembers(servers, 'voter'))}{' '}
+        {quorum.of === 'servers' && quorumSizeText(quorum.needed, existingVoters)}{' '}
         {isRecorded ? CANNOT_RESIZE_TEXT : RESIZE_RESTARTS_TEXT}
       </p>
     </div>
@@ -84,12 +78,12 @@ export function EnsembleSizeSettings(): ReactElement {
 }
 
 /** While a new size is still opening, the next click builds on it. */
-function useEnsembleSize(): [Size, (size: Size) => void] {
-  const voters = useStore(({ stage }) => countVoters(stage));
-  const observers = useStore(({ stage }) => countMembers(stage.servers, 'observer'));
-  const [opening, setOpening] = useState<Size | null>(null);
+function useEnsembleSize(): [EnsembleSize, (size: EnsembleSize) => void] {
+  const voters = useStore(({ stage }) => ensembleSize(stage).voters);
+  const observers = useStore(({ stage }) => ensembleSize(stage).observers);
+  const [opening, setOpening] = useState<EnsembleSize | null>(null);
 
-  const resize = (size: Size): void => {
+  const resize = (size: EnsembleSize): void => {
     setOpening(size);
     void setEnsembleSize(size.voters, size.observers).finally(() =>
       setOpening((latest) => (latest === size ? null : latest)),
@@ -97,8 +91,4 @@ function useEnsembleSize(): [Size, (size: Size) => void] {
   };
 
   return [opening ?? { voters, observers }, resize];
-}
-
-function countMembers(servers: StageViewModel['servers'], kind: 'voter' | 'observer'): number {
-  return servers.filter(({ membership }) => membership === kind).length;
 }
