@@ -8,6 +8,8 @@ import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
 import { describeZnode } from '../../web/worker/znode.ts';
 import { expectTexts } from '../support/messages.ts';
+import { playTo } from './live-run.ts';
+import { openGroup } from './menu-sequences.ts';
 import { eventOf, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
 
 function detailsOf(session: Session, selection: Selection): InspectorDetails | null {
@@ -223,4 +225,14 @@ test('a link shows each direction separately', () => {
     ['open', '30%'],
     ['cut', '0%'],
   ]);
+});
+
+test('a leader’s details claim neither a commit nor a delivery before the ack', () => {
+  const session = playTo(openGroup(3), 3, { kill: 's1' });
+  playTo(session, 4, { hold: { type: 'NEWLEADER' } });
+  playTo(session, 4, { start: 's1' });
+
+  const leader = detailsOf(playTo(session, 5), { kind: 'server', node: 2 });
+  expect(textIn(leader, 'role', 'doing')).toBe('proposing writes, and committing those that a quorum acks');
+  expect(rowsOf(leader, 'learners').map(detailRowText)).toContain('waiting for its ack of NEWLEADER');
 });

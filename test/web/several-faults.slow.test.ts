@@ -93,6 +93,12 @@ test.for([
   expect(captionOf(frameAt(playTo(session, second), NOTHING))).toMatch(expected);
 });
 
+test('a server that’s joining isn’t in sync yet', () => {
+  const session = playTo(playTo(openGroup(3), 3, { kill: 's1' }), 4, { start: 's1' });
+  const joining = stepUntil(session, ({ stage }) => stage.servers[0]!.role === 'following');
+  expect(captionOf(joining)).toMatch(/^s3 leads, but s1 is not in sync yet/);
+});
+
 test('a write that waited for its client to reconnect doesn’t count toward the latency', () => {
   const session = playTo(openGroup(5, 13), 3.184, { kill: 's5' });
   const latencies = [4, 5, 6, 7, 8].flatMap((second) => {
