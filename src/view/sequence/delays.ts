@@ -3,6 +3,7 @@
  * message doesn't.
  */
 
+import { faultEffectOf } from '../../actions/action-effect.ts';
 import {
   BLOCKAGE_TEXT,
   DELAY_TEXT,
@@ -15,7 +16,7 @@ import {
 import { timeSpanText } from '../../text/time.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { FaultSnapshot } from '../record/fault-spans.ts';
+import type { FaultSnapshot, RecordedFault } from '../record/fault-spans.ts';
 import { isRead, type Message } from '../record/transcript.ts';
 import { recentCauses, type ChartSource, type Moment } from './exchange.ts';
 import { distinct, LONG_US, makeRow, sortRows, waitRow, type Row } from './rows.ts';
@@ -208,10 +209,9 @@ export function faultRows(
   return faultSnapshots.slice(first, countUpToEvent(faultSnapshots, until)).flatMap((snapshot, i) => {
     const { active, mark, at } = snapshot;
     const before = faultSnapshots[first + i - 1]?.active ?? [];
-    const changed = [
-      ...before.filter((each) => !active.includes(each)),
-      ...active.filter((each) => !before.includes(each)),
-    ];
+    const begun = active.filter((each) => !before.includes(each));
+    const repaired = isRepair(snapshot, begun) ? before.filter((each) => !active.includes(each)) : [];
+    const changed = [...repaired, ...begun];
     if (changed.length === 0 && mark !== null) return makeRow('fault', snapshot, [mark.title, mark.server]);
 
     return changed
@@ -224,11 +224,23 @@ export function faultRows(
   });
 }
 
-/** Sorts the rows, and adds a wait wherever they leave a long time unexplained. `reasonBefore` can supply its reason. */
+/** A fault also leaves the list when another one replaces it, or when its machine is destroyed. */
+function isRepair({ action }: FaultSnapshot, begun: readonly RecordedFault[]): boolean {
+  if (action !== null && faultEffectOf(action) === 'heal') return true;
+  return begun.length === 0 && action?.type !== 'remove';
+}
+
+/** Why nothing happened. Without `waiters`, the next row's sender is the one that waits. */
+export interface Pause {
+  readonly reason: string;
+  readonly waiters?: readonly number[];
+}
+
+/** Sorts the rows, and adds a wait wherever they leave a long time unexplained. `pauseBefore` can supply its reason. */
 export function withSilences(
   rows: readonly Row[],
   source: ChartSource,
-  reasonBefore: (next: Row) => string | null,
+  pauseBefore: (next: Row) => Pause | null,
   start: number,
 ): Row[] {
   const sorted = sortRows(rows);
@@ -252,8 +264,9 @@ export function withSilences(
     if (until - since < LONG_US) return row;
 
     const nodes = row.messages[0] === undefined ? row.nodes : [row.messages[0].from];
-    const reason = reasonBefore(row) ?? explainSilence(source, row, sorted[i - 1]?.event ?? 0, nodes[0]);
-    return [waitRow(since, { event: row.event, at: until }, reason, nodes), row];
+    const pause = pauseBefore(row);
+    const reason = pause?.reason ?? explainSilence(source, row, sorted[i - 1]?.event ?? 0, nodes[0]);
+    return [waitRow(since, { event: row.event, at: until }, reason, pause?.waiters ?? nodes), row];
   });
 }
 

@@ -6,7 +6,7 @@ import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';
-import { faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
+import { faultRows, ongoingWait, transitRows, withSilences, type Pause } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { handshakeRows, isCrowded, isHello, isSyncHeader } from './handshake-rows.ts';
 import { withPhases } from './phases.ts';
@@ -122,6 +122,12 @@ function listWaiters(exchange: Exchange, { horizon }: ChartSource): number[] {
   return distinct(turns.filter(({ note }) => note.type === turns.at(-1)?.note.type).map(({ node }) => node));
 }
 
+/** Returns the running servers that haven't settled on a leader. */
+function listLookers(exchange: Exchange, upTo: number): number[] {
+  const latest = new Map(listTurns(exchange, upTo).map(({ node, note }) => [node, note.type]));
+  return [...latest].flatMap(([node, type]) => (type === 'elected' ? [] : node));
+}
+
 /** A rejoin also ends if its server gives up, or if a takeover begins. */
 function findEnd(exchange: Exchange, { eventLog, horizon }: ChartSource): Moment | undefined {
   const steps = eventLog.live.steps.filter(
@@ -185,19 +191,21 @@ function listTurns(exchange: Exchange, upTo: number): NotedEvent[] {
   );
 }
 
-function explainPause(exchange: Exchange, next: Row, { names, eventLog, ensemble }: ChartSource): string | null {
+function explainPause(exchange: Exchange, next: Row, { names, eventLog, ensemble }: ChartSource): Pause | null {
   if (ensemble.servers.every(({ node }) => roleAt(eventLog.processes, node, next.event - 1) === 'down')) {
-    return WAIT_TEXT.allDown;
+    return { reason: WAIT_TEXT.allDown };
   }
 
   const turn = listTurns(exchange, next.event - 1).at(-1)?.note;
-  if (turn?.type === 'election-started' || turn?.type === 'quorum-agrees') return WAIT_TEXT.votes;
+  if (turn?.type === 'election-started' || turn?.type === 'quorum-agrees') {
+    return { reason: WAIT_TEXT.votes, waiters: listLookers(exchange, next.event - 1) };
+  }
 
   const isConnected = exchange.messages.some(
     ({ event, packet }) => event < next.event && packet.type !== 'NOTIFICATION',
   );
   if (turn?.type !== 'elected' || (isConnected && next.kind !== 'fact')) return null;
-  return (isConnected ? WAIT_TEXT.handshake : WAIT_TEXT.unreachable)(names.server(turn.leader));
+  return { reason: (isConnected ? WAIT_TEXT.handshake : WAIT_TEXT.unreachable)(names.server(turn.leader)) };
 }
 
 function describeWait(exchange: Exchange, { names, horizon }: ChartSource): string {
@@ -237,7 +245,11 @@ function headTakeover(
   };
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
-  if (end === undefined) return { ...account, ...JOIN_TITLES.electing(winner, fault?.text), isUndecided: true };
+  if (end === undefined) {
+    // A server can also settle on the old leader, which no new quorum has voted for.
+    const hasWon = notesOfType(exchange, 'quorum-agrees').some(({ note }) => names.server(note.vote.leader) === winner);
+    return { ...account, ...JOIN_TITLES.electing(hasWon ? winner : null, fault?.text), isUndecided: true };
+  }
 
   if (winner === null || notesOfType(exchange, 'established').length === 0) {
     return { ...account, ...JOIN_TITLES.calledOff };

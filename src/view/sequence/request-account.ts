@@ -66,7 +66,7 @@ export function requestAccount(exchange: Exchange, source: ChartSource): Account
   const told = withSilences(
     [...own, ...faults],
     source,
-    (next) => (lacksQuorum(next) ? WAIT_TEXT.quorum : null),
+    (next) => (lacksQuorum(next) ? { reason: WAIT_TEXT.quorum } : null),
     exchange.at,
   );
 

@@ -1,0 +1,79 @@
+// What a sequence chart says when further faults come in the middle of its exchange.
+
+import { expect, test } from 'vitest';
+import type { SequenceChart } from '../../src/view/sequence/view-model.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { playTo } from './live-run.ts';
+import { openGroup } from './menu-sequences.ts';
+import { stepUntil } from './moment.ts';
+
+const FAULTS = [
+  'disk: { server: s1, full: true }',
+  'disk: { server: s1, lying: true }',
+  'clock: { server: s1, speed: 150% }',
+  'link: { from: s1, to: s2, latency: 50ms }',
+  'cut: s1 > s2',
+  'cut: s2 > s1',
+  'isolate: s1',
+  'isolate: s2',
+  'pause: s1',
+  'kill: s1',
+  'power-loss: s1',
+  'remove: s1',
+];
+
+const chartOf = (session: Session): SequenceChart => chartAtCursor(session, {}).chart!;
+
+/** Returns the repairs in the chart of a write that's waiting for its acks while the lines run. */
+function listRepairs(...lines: string[]): string[] {
+  const start = [
+    'until: alice is connected',
+    'until: all serving',
+    'hold: { type: PROPOSAL, times: 2 }',
+    'alice: create /a, async: true',
+  ];
+  const script = [...start, ...lines].map((line) => `{ ${line} }, { wait: 20ms }`);
+  const text = `ensemble: { servers: 3 }\nclients: [{ name: alice, servers: [s3] }]\nscript: [${script.join()}]`;
+  const session = playTo(openSession({ text, file: 'faults.yaml', event: 0 }), 3);
+
+  const { txn } = activeBranch(session).eventLog.commits.proposals.find((each) => each.txn.body.type === 'create')!;
+  const { rows } = chartAtCursor(session, { zxid: txn.zxid }).chart!;
+  return rows.flatMap(({ name, detail }) =>
+    /^(?:Started|Resumed|Healed|Cleared)$/.test(name) ? `${name} ${detail}` : [],
+  );
+}
+
+test('a second fault isn’t a repair of the first', () => {
+  const pairs = FAULTS.slice(0, -1).flatMap((first) => FAULTS.map((second) => [first, second]));
+  expect(pairs.flatMap((pair) => listRepairs(...pair).map((row) => `${pair.join(', ')}: ${row}`))).toEqual([]);
+});
+
+test.for([
+  ['disk: { server: s1, full: true }', 'disk: { server: s1, full: false }', 'Cleared Disk: s1'],
+  ['isolate: s1', 'heal: all', 'Healed the partition ends'],
+  ['pause: s1', 'resume: s1', 'Resumed s1'],
+  ['kill: s1', 'start: s1', 'Started s1'],
+])('after %s, %s is a repair', ([fault, repair, row]) => {
+  expect(listRepairs(fault!, repair!)).toEqual([row]);
+});
+
+test('settling on a leader that’s stepping down doesn’t elect it', () => {
+  const session = playTo(openGroup(5, 8), 3, { disk: { server: 's5', full: true } });
+  stepUntil(session, ({ stage }) => stage.election.ballots.length > 0);
+  stepUntil(session, () => chartOf(session).lines.some(({ name, role }) => name === 's5' && role === 'leader'));
+
+  expect(chartOf(session).title).toBe('The servers look for a leader');
+});
+
+test.for([
+  [3, ['s2', 's3'], ['s1']],
+  [5, ['s3', 's4', 's5'], ['s1', 's2']],
+] as const)('among %i servers without %j, %j wait for votes', ([servers, killed, lookers]) => {
+  const session = playTo(playTo(openGroup(servers), 3, { kill: killed }), 3.5, { start: 's3' });
+  const { rows, lines } = chartOf(playTo(session, 3.6));
+  const wait = rows[rows.findIndex(({ name }) => name === 'Started') - 1]!;
+
+  expect([wait.detail, wait.marked.map((line) => lines[line]!.name).sort()]).toEqual(['waiting for votes', lookers]);
+});
