@@ -129,6 +129,7 @@ test.for([
     'replaces the session',
     '{ alice: connect s3:2181 }, { alice: stat /mine, expect: NONODE }, check: alice is connected to s3',
   ],
+  ['accepts the end of options', '{ alice: connect -- s3 }, until: alice is connected to s3'],
   [
     'continues after quit',
     '{ alice: quit }, { alice: connect localhost:2181, expect: ok }, { alice: stat /mine, expect: NONODE }',

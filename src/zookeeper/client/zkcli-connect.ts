@@ -11,7 +11,8 @@ export function parseConnect(text: string): string | null {
   const scanner = makeScanner(text);
   if (takeWord(scanner)?.text !== 'connect') return null;
 
-  const [address, extra] = takeWords(scanner, false);
+  const words = takeWords(scanner, false);
+  const [address, extra] = words[0]?.text === '--' ? words.slice(1) : words;
   if (address === undefined) return '';
 
   if (extra !== undefined || /[,/]/.test(address.text)) {
