@@ -169,6 +169,18 @@ test('an unusable temporary directory ends the command after the finished rows, 
   expect(code).toBe(2);
 });
 
+test.for([
+  ['', false],
+  ['bin', true],
+] as const)('JAVA_HOME at "%s" in a Java’s directory gets a warning: %s', async ([below, isIgnored]) => {
+  const folder = prepareDirectory('3.8.0');
+  vi.stubEnv('PATH', join(folder, 'bin'));
+  vi.stubEnv('JAVA_HOME', join(folder, below));
+  vi.stubEnv('TMPDIR', join(folder, 'missing'));
+  const { err } = await zablab(['confirm', folder, '--jar', folder]);
+  expect(/warning: JAVA_HOME is ignored because .*java doesn't exist/.test(err)).toBe(isIgnored);
+});
+
 test('a missing Java blames no flag', async () => {
   const folder = prepareDirectory('3.8.0');
   vi.stubEnv('JAVA_HOME', join(folder, 'missing'));

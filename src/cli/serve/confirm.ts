@@ -30,7 +30,7 @@ import { formatConfirmReport } from './confirm-report.ts';
 import { confirmWithProgress } from './confirm-run.ts';
 import { buildConfirmFilesJson, formatConfirmedFile, formatConfirmTable } from './confirm-table.ts';
 import { keptBugDirectory, keptDirectory } from './kept-directories.ts';
-import { checkRealServerName, resolveClassPath } from './real-flags.ts';
+import { checkRealServerName, resolveClassPath, warnOfIgnoredJavaHome } from './real-flags.ts';
 
 export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
   readonly real?: string;
@@ -223,6 +223,7 @@ async function confirmDirectory(
 /** Returns the jars' release. Ctrl-C also ends the Java that reads it, which mustn't be blamed on the jars. */
 async function readRelease(classPath: string, terminal: Terminal): Promise<ZooKeeperRelease> {
   const release = await terminal.atOnce(() => detectRelease(classPath));
+  warnOfIgnoredJavaHome(terminal);
   warnOfAssumedReleases(terminal, release.version);
   return release;
 }

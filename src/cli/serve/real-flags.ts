@@ -2,16 +2,23 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { describeIgnoredJavaHome } from '../../real-server/java-command.ts';
 import { jarError } from '../../real-server/release.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
+import type { Terminal } from '../io/terminal.ts';
 
 export function checkRealServerName(real: string, { document }: Scenario): void {
   const names = scenarioServers(document).map(({ name }) => name);
   if (!names.includes(real)) {
     throw new InputError({ file: '--real', line: 0, column: 0 }, unknownNameMessage('server', real, names));
   }
+}
+
+export function warnOfIgnoredJavaHome(terminal: Pick<Terminal, 'err'>): void {
+  const warning = describeIgnoredJavaHome();
+  if (warning !== null) terminal.err(`zablab: warning: ${warning}\n`);
 }
 
 /** Jars of Debian's ZooKeeper package. */

@@ -10,7 +10,8 @@ import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import type { RecordingHeader } from '../../simulation/recording-file.ts';
-import { checkRealServerName, resolveClassPath } from './real-flags.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { checkRealServerName, resolveClassPath, warnOfIgnoredJavaHome } from './real-flags.ts';
 
 export interface PreparedRealServer {
   readonly head: RecordingHeader;
@@ -29,12 +30,15 @@ export async function prepareRealServer(
   head: RecordingHeader,
   real: string,
   jar: string | undefined,
+  terminal: Terminal,
 ): Promise<PreparedRealServer> {
   const scenario = parseScenario(head.scenario, head.file);
   checkRealServerName(real, scenario);
   assertSupportedOnRealServer(scenario, real);
   const classPath = resolveClassPath(jar);
   detectRelease(classPath);
+  warnOfIgnoredJavaHome(terminal);
+
   const servers = scenarioServers(scenario.document);
   const ports = await choosePorts(servers);
   const config = formatQuorumConfig(servers, ports);

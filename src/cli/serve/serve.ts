@@ -54,7 +54,7 @@ export async function serveCommand(what: string | undefined, flags: ServeFlags, 
   const realServer =
     flags.real === undefined
       ? null
-      : await (await import('./serve-real.ts')).prepareRealServer(requested.head, flags.real, flags.jar);
+      : await (await import('./serve-real.ts')).prepareRealServer(requested.head, flags.real, flags.jar, terminal);
 
   const served = realServer === null ? requested : { ...requested, head: realServer.head };
   const store = flags.data === undefined ? null : openStore(flags.data, flags, served);
