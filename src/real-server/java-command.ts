@@ -13,7 +13,7 @@ export function javaCommand(): string {
 export function describeIgnoredJavaHome(): string | null {
   const inHome = javaInHome();
   if (inHome === null || existsSync(inHome)) return null;
-  return `JAVA_HOME is ignored because ${inHome} doesn't exist, so the Java on the PATH runs instead`;
+  return `JAVA_HOME is ignored because ${inHome} doesn't exist, so Zablab looks for Java on the PATH`;
 }
 
 function javaInHome(): string | null {

@@ -185,7 +185,7 @@ test('a missing Java blames no flag', async () => {
   const folder = prepareDirectory('3.8.0');
   vi.stubEnv('JAVA_HOME', join(folder, 'missing'));
   const { code, err } = await zablab(['confirm', folder, '--jar', folder]);
-  expect([code, err]).toEqual([2, expect.stringMatching(/^zablab: couldn't run Java .*JAVA_HOME/)]);
+  expect([code, err]).toEqual([2, expect.stringMatching(/JAVA_HOME is ignored.*\nzablab: couldn't run Java /)]);
 });
 
 test('the real server saves an epoch whose file was in place when the simulated one was killed', () => {

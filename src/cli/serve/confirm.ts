@@ -222,8 +222,8 @@ async function confirmDirectory(
 
 /** Returns the jars' release. Ctrl-C also ends the Java that reads it, which mustn't be blamed on the jars. */
 async function readRelease(classPath: string, terminal: Terminal): Promise<ZooKeeperRelease> {
-  const release = await terminal.atOnce(() => detectRelease(classPath));
   warnOfIgnoredJavaHome(terminal);
+  const release = await terminal.atOnce(() => detectRelease(classPath));
   warnOfAssumedReleases(terminal, release.version);
   return release;
 }

@@ -36,8 +36,8 @@ export async function prepareRealServer(
   checkRealServerName(real, scenario);
   assertSupportedOnRealServer(scenario, real);
   const classPath = resolveClassPath(jar);
-  detectRelease(classPath);
   warnOfIgnoredJavaHome(terminal);
+  detectRelease(classPath);
 
   const servers = scenarioServers(scenario.document);
   const ports = await choosePorts(servers);
