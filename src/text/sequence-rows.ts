@@ -141,6 +141,8 @@ export const FATE_TEXT = {
 } as const;
 
 export const FACT_TEXT = {
+  destroyed: (node: string): RowWords => ['Destroyed', node],
+  partlyRepaired: (title: string, subject: string): RowWords => ['Partly repaired', `${title}: ${subject}`],
   latecomers: (servers: Names, afterUs: number): RowWords => [
     acts(servers, 'join'),
     afterUs > 0 ? `${timeSpanText(afterUs)} later` : 'after the quorum',

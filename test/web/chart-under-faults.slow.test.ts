@@ -26,8 +26,8 @@ const FAULTS = [
 
 const chartOf = (session: Session): SequenceChart => chartAtCursor(session, {}).chart!;
 
-/** Returns the repairs in the chart of a write that's waiting for its acks while the lines run. */
-function listRepairs(...lines: string[]): string[] {
+/** Returns the rows of the chart of a write that's waiting for its acks while the lines run. */
+function listRows(...lines: string[]): string[] {
   const start = [
     'until: alice is connected',
     'until: all serving',
@@ -40,9 +40,11 @@ function listRepairs(...lines: string[]): string[] {
 
   const { txn } = activeBranch(session).eventLog.commits.proposals.find((each) => each.txn.body.type === 'create')!;
   const { rows } = chartAtCursor(session, { zxid: txn.zxid }).chart!;
-  return rows.flatMap(({ name, detail }) =>
-    /^(?:Started|Resumed|Healed|Cleared)$/.test(name) ? `${name} ${detail}` : [],
-  );
+  return rows.map(({ name, detail }) => `${name} ${detail}`);
+}
+
+function listRepairs(...lines: string[]): string[] {
+  return listRows(...lines).filter((row) => /^(?:Started|Resumed|Healed|Cleared|Partly)/.test(row));
 }
 
 test('a second fault isn’t a repair of the first', () => {
@@ -52,11 +54,30 @@ test('a second fault isn’t a repair of the first', () => {
 
 test.for([
   ['disk: { server: s1, full: true }', 'disk: { server: s1, full: false }', 'Cleared Disk: s1'],
+  ['disk: { server: s1, full: true, lying: true }', 'disk: { server: s1, full: false }', 'Partly repaired Disk: s1'],
+  ['cut: s1 <> s2', 'mend: s1 > s2', 'Partly repaired Cut: s1 ↔ s2'],
+  ['kill: s1', 'restart: s1', 'Started s1'],
   ['isolate: s1', 'heal: all', 'Healed the partition ends'],
   ['pause: s1', 'resume: s1', 'Resumed s1'],
   ['kill: s1', 'start: s1', 'Started s1'],
 ])('after %s, %s is a repair', ([fault, repair, row]) => {
   expect(listRepairs(fault!, repair!)).toEqual([row]);
+});
+
+test.for([
+  ['restart: s1', 'Restart s1'],
+  ['remove: s1', 'Destroyed s1'],
+])('%s has its own row, and doesn’t resume a paused server', ([line, row]) => {
+  expect(listRows('pause: s1', line!)).toContain(row);
+  expect(listRepairs('pause: s1', line!)).toEqual([]);
+});
+
+test('a leader that decides without waiting for a quorum’s votes is elected too', () => {
+  const text = 'ensemble: { servers: 2 }\nmutations: [ZOOKEEPER-975]\nscript: [until: all serving]';
+  const session = openSession({ text, file: 'early.yaml', event: 0 });
+  stepUntil(session, ({ stage }) => stage.servers[1]!.role === 'leading');
+
+  expect(chartOf(session).title).toBe('s2 is elected');
 });
 
 test('settling on a leader that’s stepping down doesn’t elect it', () => {

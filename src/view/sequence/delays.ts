@@ -1,14 +1,12 @@
 /**
- * Says where the time went, since a chart isn't to scale. A loss, a hold, a silence, and a fault get rows, but a slow
- * message doesn't.
+ * Says where the time went, since a chart isn't to scale. A loss, a hold, and a silence get rows, but a slow message
+ * doesn't.
  */
 
-import { faultEffectOf } from '../../actions/action-effect.ts';
 import {
   BLOCKAGE_TEXT,
   DELAY_TEXT,
   FAULT_REASONS,
-  faultEndWords,
   MISHAP_REASONS,
   VOTE_TEXT,
   WAIT_TEXT,
@@ -16,7 +14,7 @@ import {
 import { timeSpanText } from '../../text/time.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { FaultSnapshot, RecordedFault } from '../record/fault-spans.ts';
+import type { FaultSnapshot } from '../record/fault-spans.ts';
 import { isRead, type Message } from '../record/transcript.ts';
 import { recentCauses, type ChartSource, type Moment } from './exchange.ts';
 import { distinct, LONG_US, makeRow, sortRows, waitRow, type Row } from './rows.ts';
@@ -189,45 +187,6 @@ function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
       );
     });
   });
-}
-
-/**
- * Returns the faults that began or ended after the event `since`, up to `until`. Those of clients that take no part are
- * left out.
- */
-export function faultRows(
-  { eventLog, ensemble }: ChartSource,
-  since: number,
-  until: number,
-  clients: readonly number[],
-): Row[] {
-  const { faultSnapshots } = eventLog;
-  const first = countUpToEvent(faultSnapshots, since);
-  const takesPart = (node: number): boolean =>
-    clients.includes(node) || ensemble.servers.some((server) => server.node === node);
-
-  return faultSnapshots.slice(first, countUpToEvent(faultSnapshots, until)).flatMap((snapshot, i) => {
-    const { active, mark, at } = snapshot;
-    const before = faultSnapshots[first + i - 1]?.active ?? [];
-    const begun = active.filter((each) => !before.includes(each));
-    const repaired = isRepair(snapshot, begun) ? before.filter((each) => !active.includes(each)) : [];
-    const changed = [...repaired, ...begun];
-    if (changed.length === 0 && mark !== null) return makeRow('fault', snapshot, [mark.title, mark.server]);
-
-    return changed
-      .filter(({ nodes }) => at > 0 && (nodes.length === 0 || nodes.some(takesPart)))
-      .map((fault) => {
-        const nodes = fault.nodes.length === 1 ? fault.nodes : [];
-        if (active.includes(fault)) return makeRow('fault', snapshot, [fault.title, fault.detail], { nodes });
-        return makeRow('fact', snapshot, faultEndWords(fault), { nodes });
-      });
-  });
-}
-
-/** A fault also leaves the list when another one replaces it, or when its machine is destroyed. */
-function isRepair({ action }: FaultSnapshot, begun: readonly RecordedFault[]): boolean {
-  if (action !== null && faultEffectOf(action) === 'heal') return true;
-  return begun.length === 0 && action?.type !== 'remove';
 }
 
 /** Why nothing happened. Without `waiters`, the next row's sender is the one that waits. */

@@ -6,8 +6,8 @@ import { REQUEST_TITLES } from '../../text/sequence-titles.ts';
 import { latestContacts } from '../record/session-contacts.ts';
 import { recordedOwnerName } from '../record/session-owners.ts';
 import { messageSentBy } from '../record/transcript.ts';
-import { faultRows } from './delays.ts';
 import type { ChartSource, Exchange } from './exchange.ts';
+import { faultRows } from './fault-rows.ts';
 import { LONG_US, makeRow, messageRow, sortRows, waitRow, type Row } from './rows.ts';
 
 interface ExpiryPrelude {

@@ -6,8 +6,9 @@ import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';
-import { faultRows, ongoingWait, transitRows, withSilences, type Pause } from './delays.ts';
+import { ongoingWait, transitRows, withSilences, type Pause } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
+import { faultRows } from './fault-rows.ts';
 import { handshakeRows, isCrowded, isHello, isSyncHeader } from './handshake-rows.ts';
 import { withPhases } from './phases.ts';
 import { quorumRows } from './quorum-rows.ts';
@@ -246,9 +247,8 @@ function headTakeover(
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
   if (end === undefined) {
-    // A server can also settle on the old leader, which no new quorum has voted for.
-    const hasWon = notesOfType(exchange, 'quorum-agrees').some(({ note }) => names.server(note.vote.leader) === winner);
-    return { ...account, ...JOIN_TITLES.electing(hasWon ? winner : null, fault?.text), isUndecided: true };
+    const elected = hasWon(exchange, winner, names) ? winner : null;
+    return { ...account, ...JOIN_TITLES.electing(elected, fault?.text), isUndecided: true };
   }
 
   if (winner === null || notesOfType(exchange, 'established').length === 0) {
@@ -256,6 +256,16 @@ function headTakeover(
   }
 
   return { ...account, ...JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text) };
+}
+
+/** A server can also settle on the old leader, which has neither a new quorum nor a decision of its own. */
+function hasWon(exchange: Exchange, candidate: string | null, names: ChartSource['names']): boolean {
+  return (
+    notesOfType(exchange, 'quorum-agrees').some(({ note }) => names.server(note.vote.leader) === candidate) ||
+    notesOfType(exchange, 'elected').some(
+      ({ node, note }) => names.node(node) === candidate && names.server(note.leader) === candidate,
+    )
+  );
 }
 
 function headRejoin(

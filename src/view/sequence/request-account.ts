@@ -11,9 +11,10 @@ import { groupByKey } from '../logs/collapse.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import { isRead, type Message } from '../record/transcript.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
-import { faultReason, faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
+import { faultReason, ongoingWait, transitRows, withSilences } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { expiryPrelude } from './expiry-rows.ts';
+import { faultRows } from './fault-rows.ts';
 import {
   batchMessages,
   distinct,
