@@ -56,6 +56,8 @@ test.for([
   ['disk: { server: s1, full: true }', 'disk: { server: s1, full: false }', 'Cleared Disk: s1'],
   ['disk: { server: s1, full: true, lying: true }', 'disk: { server: s1, full: false }', 'Partly repaired Disk: s1'],
   ['cut: s1 <> s2', 'mend: s1 > s2', 'Partly repaired Cut: s1 ↔ s2'],
+  ['cut: s1 <> s2', 'mend: s1 <> s2', 'Healed s1 ↔ s2'],
+  ['isolate: s1', 'mend: [s1 <> s2, s1 <> s3, s1 <> alice]', 'Healed the partition ends'],
   ['kill: s1', 'restart: s1', 'Started s1'],
   ['isolate: s1', 'heal: all', 'Healed the partition ends'],
   ['pause: s1', 'resume: s1', 'Resumed s1'],
@@ -70,6 +72,11 @@ test.for([
 ])('%s has its own row, and doesn’t resume a paused server', ([line, row]) => {
   expect(listRows('pause: s1', line!)).toContain(row);
   expect(listRepairs('pause: s1', line!)).toEqual([]);
+});
+
+test('clearing the network’s fault doesn’t repair a link with its own settings', () => {
+  const link = 'link: { from: s1, to: s2, latency: 80ms, loss: 10% }';
+  expect(listRepairs(link, 'network: { loss: 10% }', 'network: {}')).toEqual(['Cleared All links: all links']);
 });
 
 test('a leader that decides without waiting for a quorum’s votes is elected too', () => {
