@@ -5,7 +5,6 @@ about: >
   about to lose its link to the other servers. Nobody is paused, and all timeouts are the defaults.
 ask: Can Bob become the host while Alice is still connected?
 answer: Yes. Her server answers her heartbeats, but it's the leader that expires her session.
-traceVersion: 0.15.0
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s2 }]
 script:
   - until: all serving

@@ -2,7 +2,6 @@
 name: Letting a wiped server vote
 about: >
   Only s2 loses its disk. s1 and s3 keep theirs, and a confirmed write is still lost, because s2 votes before it has synchronized.
-traceVersion: 0.15.0
 clients: [{ name: alice, servers: s3 }]
 script:
   - until: all serving

@@ -7,7 +7,7 @@ import { isMissing } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { isSimulatedClient } from '../ensemble/memory.ts';
-import { lacks, type World } from '../kernel/world.ts';
+import type { World } from '../kernel/world.ts';
 import type { Action } from './action.ts';
 import { CUT_KEY, listSettings, restoringAction, type Setting } from './fault-settings.ts';
 import { endsAllFaults, type ActionNote } from './note.ts';
@@ -100,7 +100,7 @@ export function takeDueEnding(world: World): Action | null {
   const [action = null] = actions;
   const isStillHeld =
     action?.type === 'start' && first !== undefined && findRestoreTime(world, first.setting.key) !== null;
-  if (isStillHeld && !lacks(world, 'longer-fault')) return null;
+  if (isStillHeld) return null;
 
   const links = actions.flatMap((action) => (action.type === 'mend' ? [[action.from, action.to] as const] : []));
   return links.length > 0 ? { type: 'heal', links } : action;

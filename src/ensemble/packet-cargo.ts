@@ -11,7 +11,7 @@ import { linkOf } from '../kernel/link-index.ts';
 import type { CaughtNote } from '../kernel/network-note.ts';
 import type { LinkPart, MessageMatch } from '../kernel/network-state.ts';
 import { nodeOf } from '../kernel/node-index.ts';
-import { lacks, type World } from '../kernel/world.ts';
+import type { World } from '../kernel/world.ts';
 import type { ServerRequest } from '../zookeeper/server/processors/request.ts';
 import {
   CLIENT_PORT,
@@ -58,9 +58,7 @@ export function matchesContent(world: World, link: Readonly<LinkPart>, packet: I
   if (write === undefined) return matchesRequest(world, link, packet, request);
   if (Object.keys(request).length > 0 && !matchesRequest(world, link, packet, request)) return false;
 
-  const paths = lacks(world, 'write-packets')
-    ? pathsChangedBy(findTxn(world, link, packet))
-    : listWrittenPaths(world, link, packet, match.packet !== undefined);
+  const paths = listWrittenPaths(world, link, packet, match.packet !== undefined);
   return paths.some((path) => matchesPath(write, path));
 }
 

@@ -10,7 +10,7 @@ import { qualityOn } from './link-path.ts';
 import type { Flow, LinkPart, Side } from './network-state.ts';
 import { hastenControlPackets, redrawRetries } from './tcp/fixed-retries.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
-import { lacks, type World } from './world.ts';
+import type { World } from './world.ts';
 
 /**
  * Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the
@@ -19,8 +19,8 @@ import { lacks, type World } from './world.ts';
 export function changePaths<T>(world: World, change: () => T): T {
   const { tcp, datagrams = false } = world.config.network;
   const hasFixedRetries = tcp === undefined && !datagrams && !world.choosing;
-  if (hasFixedRetries) return lacks(world, 'simple-current-loss') ? change() : changeFixedPaths(world, change);
-  if (!recoversLosses(world) || lacks(world, 'tcp-path-changes')) return change();
+  if (hasFixedRetries) return changeFixedPaths(world, change);
+  if (!recoversLosses(world)) return change();
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);
@@ -35,16 +35,15 @@ export function changePaths<T>(world: World, change: () => T): T {
   for (const { link, side } of directions) catchUpSender(world, link, side);
 
   const result = change();
-  const noticesEveryRate = !lacks(world, 'tcp-current-loss');
   for (const { slot, link, side, lossBefore } of directions) {
     const loss = qualityOn(world, link, side).lossPerMillion;
-    const hasLossChanged = loss !== lossBefore && (loss === 0 || noticesEveryRate);
+    const hasLossChanged = loss !== lossBefore;
     predictAgain(world, link, side, hasLossChanged);
     if (!hasLossChanged || loss > lossBefore || !isHeldBack(link.flows[side])) continue;
 
     // A new sender resends what was held back. It must take over the other packets too, or the next change would miss
     // them.
-    if (noticesEveryRate) holdArrivals(world, link.flows[side]);
+    holdArrivals(world, link.flows[side]);
     afterPathChange(world, slot, side);
   }
 

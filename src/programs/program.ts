@@ -16,11 +16,6 @@ export interface ClientProgram {
   /** The export that the client runs. */
   readonly entry: string;
   readonly options: Readonly<Record<string, unknown>>;
-  /**
-   * Whether the run was saved by 0.5, whose client called a watcher once per registration, reopened at every `open`,
-   * and let `close` fail.
-   */
-  readonly isLegacy: boolean;
 }
 
 export interface SourceLine {

@@ -5,6 +5,7 @@
 
 import { z } from 'zod';
 import type { Action } from '../actions/action.ts';
+import { predates } from '../base/version.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseRecordedAction } from './recording-actions.ts';
 import { RECORDING_FORMAT } from './recording-format.ts';
@@ -78,7 +79,7 @@ export function createRecordingHeader(head: Omit<RecordingHeader, 'format' | 'fo
 export function parseRecording(text: string, file: string): RecordedRun {
   const lines = text.split('\n');
   const rest = lines.pop() ?? ''; // text after the last newline: empty, or a line that a crash cut off
-  const head = read(sessionHead, lines[0] ?? rest, { file, line: 1 });
+  const head = withRequestLimit(read(sessionHead, lines[0] ?? rest, { file, line: 1 }));
   const inputs: RecordedInput[] = [];
   let end: RecordingEnd | null = null;
   for (const [i, line] of lines.entries()) {
@@ -91,6 +92,14 @@ export function parseRecording(text: string, file: string): RecordedRun {
   }
 
   return { head, inputs, end };
+}
+
+/** The largest value of jute.maxbuffer, which is a Java int. */
+const REQUEST_BYTES_MAX = 2 ** 31 - 1;
+
+/** A header from before 0.4 has no limit on requests, and the default one could refuse a recorded request. */
+function withRequestLimit(head: RecordingHeader): RecordingHeader {
+  return predates(head.version, '0.4.0') ? { ...head, zoo: { juteMaxBuffer: REQUEST_BYTES_MAX, ...head.zoo } } : head;
 }
 
 /** Formats a session as a file, the inverse of `parseRecording`. */

@@ -1,14 +1,12 @@
 /** Opens a recorded session like any other run, from its scenario and its recorded inputs. */
 
 import type { Action } from '../actions/action.ts';
-import { lacksAnyCorrection, lacksCorrection } from '../base/corrections.ts';
 import { hashText } from '../base/hash.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isServer } from '../ensemble/views.ts';
 import { guestAt } from '../kernel/node-index.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
-import { withTraceVersion } from '../scenario/trace-version.ts';
 import { hashNamed } from '../zookeeper/server/tree/digest-hashes.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
@@ -22,16 +20,6 @@ export interface RunArguments {
   readonly options: RunOptions;
 }
 
-/** A recording's inputs answer what happened at the time, so its replay leaves out later corrections of the model. */
-const MODEL_THROUGH_0_4: RunOptions = {
-  spec: { client: { packetBytesMax: Infinity, keepsRateAfterFailure: false } },
-  adaptDecisions: (table) => ({
-    ...table,
-    zab: { ...table.zab, leaderResolvesOwnName: true },
-    server: { ...table.server, readOnlyHidesUncommitted: false },
-  }),
-};
-
 /** Reads a file that is either a scenario or a recorded session. Throws InputError. */
 export function parseScenarioOrRecording(
   text: string,
@@ -44,18 +32,16 @@ export function parseScenarioOrRecording(
 
 /** Returns the served ensemble in its initial state, without inputs. Throws InputError. */
 export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
-  const { formatVersion, version, scenario, file, seed, preset, mutations, startUs, zoo, server, real } = head;
+  const { formatVersion, scenario, file, seed, preset, mutations, startUs, zoo, server, real } = head;
   // A run with a real server repeats a scenario, which may use any operation.
   const matchesRelease = formatVersion > 1 && real === undefined;
   const options = {
     ...(seed === null ? {} : { seed }),
     ...(preset === null ? {} : { preset }),
     ...(mutations === null ? {} : { mutations }),
-    ...(lacksCorrection(version, 'reply-length') && MODEL_THROUGH_0_4),
-    ...(lacksCorrection(version, 'shutdown-wait') && { skipsShutdownWait: true }),
     serving: {
       startUs,
-      zoo: lacksCorrection(version, 'request-length') ? { juteMaxBuffer: Infinity, ...zoo } : zoo,
+      zoo,
       server: { ...withHash(server), matchesRelease },
       apps: head.apps ?? [],
       runsApps: head.runsApps === true,
@@ -64,8 +50,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
     },
   };
 
-  const text = lacksAnyCorrection(version) ? withTraceVersion(scenario, version) : scenario;
-  return { scenario: parseScenario(text, file), options };
+  return { scenario: parseScenario(scenario, file), options };
 }
 
 /** Returns the run of a session with its inputs. `file` is the name used in error messages. Throws InputError. */

@@ -100,13 +100,9 @@ test.for(['3.5.9', '3.8.0'])('%s blames the bug that no upgrade fixes, and its f
   );
 });
 
-test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])(
-  "%s undoes the observer's fix only in an older saved run",
-  (bug) => {
-    expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');
-    expect(violationOf(`${PROMOTION}traceVersion: 0.11.0`, { mutations: [bug] })?.property).toBe('I-LOSS');
-  },
-);
+test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])("%s doesn't undo the observer's fix", (bug) => {
+  expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');
+});
 
 test('explain says so if its fix only gets the run as far as another bug', async () => {
   const { out } = await zablab(['explain', '-', '--preset', '3.8.0'], { stdin: PROMOTION });

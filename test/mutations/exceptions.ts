@@ -53,7 +53,7 @@ export const UNEDITED: Readonly<Record<string, string>> = {
   'zab.containsQuorum': 'a student of lab 1 writes it',
   'zab.savesAcceptedEpoch': 'the Hunt page offers it',
   'zab.refusesOlderEpoch': 'the Hunt page offers it',
-  'zab.commitsWithoutOldQuorum': 'runs saved before 0.10 replay with it',
+  'zab.commitsWithoutOldQuorum': 'a test shows that this alternative to stepping down loses writes',
   'zab.planSync': 'a student of lab 3 writes it',
   'zab.followerFsyncsBeforeAck': 'the Hunt page offers it',
   'client.acquires': 'a student of lab 4 writes it',

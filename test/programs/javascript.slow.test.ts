@@ -5,8 +5,6 @@ import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { withoutExpectedViolation } from '../../src/cli/io/corrected-program.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
-import { withCurrentClient } from '../../src/scenario/trace-version.ts';
 import { runProgram, runText, scenarioWith } from './run-program.ts';
 
 const withBody = (body: string): string =>
@@ -138,26 +136,6 @@ test("testing a fix keeps the user's own expectations", () => {
   ]);
 });
 
-test('a run from 0.5 keeps the client that it ran with, until its code changes', async () => {
-  const text = readFileSync('test/kept/application-client-0.5.0.yaml', 'utf8');
-  const scenario = { text: text.replace(/^traceVersion.*/m, '') };
-  const read = await readFragment(
-    await writeFragment({
-      scenario,
-      engine: '0.5.0',
-      choices: {},
-      clicks: [],
-      event: null,
-      hash: null,
-      marks: [],
-      lesson: null,
-    }),
-  );
-
-  for (const saved of [text, (read!.link.scenario as typeof scenario).text]) {
-    const { run, result } = runText(saved);
-    expect(result).toMatchObject({ ok: true, traceHash: run.scenario.document.traceHash });
-  }
-
-  expect(runText(withCurrentClient(text)).violation).toBeNull();
+test("a program passes if it relies on the library's handling of watchers, `open`, and `close`", () => {
+  expect(runText(readFileSync('test/kept/application-client-0.5.0.yaml', 'utf8')).violation).toBeNull();
 });

@@ -4,9 +4,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { readRunKeys } from '../../src/search/shrink/document.ts';
-import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
@@ -115,35 +113,7 @@ test.each([
   expect(reportedAt('realistic')).toBeLessThan(reportedAt('simple') + seconds + 1);
 });
 
-const kept = (ending: string): string => readFileSync(`test/kept/partition${ending}`, 'utf8');
-
-function replay(text: string) {
-  const { scenario, options } = parseScenarioOrRecording(text, 'old');
-  return runToEnd(openRun(scenario, options));
-}
-
-test.each(['yaml', 'ndjson'])('a %s file from 0.8 replays as it ran, because of its version', (kind) => {
-  const text = kept(`-0.8.0.${kind}`);
-  expect(text).toContain(replay(text).traceHash);
-  expect(text).not.toContain(replay(text.replace('0.8.0', '0.9.0')).traceHash);
-});
-
-test('a counterexample from 0.8 keeps its version when it is minimized', () => {
-  expect(readRunKeys(parseScenario(kept('-0.8.0.yaml'), 'old'))).toMatchObject({ traceVersion: '0.8.0' });
-});
-
-test('a link from 0.8 replays as it ran, and says how to get the corrected result', async () => {
-  const { link } = (await readFragment(kept('-0.8.0.fragment').trim()))!;
-  const { traceHash, warnings } = runToEnd(
-    openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link')),
-  );
-  expect(traceHash).toBe(link.hash);
-  expect(warnings.map(({ text }) => text)).toEqual([expect.stringContaining('Remove "traceVersion"')]);
-
-  const draft = { ...link, scenario: { text: 'timing: realistic\nscript: [' } };
-  expect((await readFragment(await writeFragment(draft)))?.link).toEqual(draft);
-});
-
-test('a link from 0.8 that partitions a built-in experiment replays as it ran', async () => {
-  expect((await zablab(['run', kept('-click-0.8.0.fragment').trim()])).out).toContain('trace 84a80e33e5a2361f');
+test('a counterexample from 0.8 drops its version when it is minimized', () => {
+  const text = readFileSync('test/kept/partition-0.8.0.yaml', 'utf8');
+  expect(readRunKeys(parseScenario(text, 'old'))).not.toHaveProperty('traceVersion');
 });

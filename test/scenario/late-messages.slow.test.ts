@@ -104,13 +104,11 @@ test.for([3, 5])('among %i servers, "write" passes over everything that only car
     'bob: set /x 1',
   ];
   const head = `ensemble: { servers: ${servers} }`;
-  const typesIn = (text: string) => new Set(play(lines, text, servers).caught.map(({ packet }) => packet));
 
   const { caught } = play(lines, head, servers);
   expect(new Set(caught.map(({ packet }) => packet))).toEqual(new Set(['PROPOSAL', 'ACK', 'COMMIT', 'REPLY']));
   const replies = caught.filter(({ packet }) => packet === 'REPLY');
   expect(replies.map((note) => cargoOf(note).operation?.op)).toEqual(['setData']);
-  expect([...typesIn(`${head}\ntraceVersion: 0.15.0`)]).toEqual(expect.arrayContaining(['PING', 'NOTIFICATION']));
 });
 
 test.for(['OP', 'REQUEST', 'REPLY'])('"write" picks the %s of a change to its path, and of nothing else', (type) => {

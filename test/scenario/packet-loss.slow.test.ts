@@ -5,14 +5,12 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
-import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { openLinks } from '../../src/kernel/network-faults.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
 import { repeats, sampleOf, sampleWhere } from '../support/sample.ts';
 
@@ -283,46 +281,12 @@ test('with simple timing, a repair leaves alone the delays of other faults', () 
 
 const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8').trim();
 
-test('a counterexample from 0.9 replays as it ran, because of its version', () => {
-  const text = kept('packet-loss-0.9.0.yaml');
-  const hashOf = (source: string): string => runToEnd(openRun(parseScenario(source, 'old'))).traceHash;
-  expect(text).toContain(hashOf(text));
-  expect(text).not.toContain(hashOf(text.replace('0.9.0', '0.10.0')));
+test("a vote doesn't stay lost after the loss has ended", () => {
+  expect(runToEnd(openRun(parseScenario(kept('ended-loss-0.11.0.yaml'), 'run'))).violation).toBeNull();
 });
 
-test('a recording from 0.9 replays as it ran, because of its version', async () => {
-  const text = readFileSync('test/kept/packet-loss-0.9.0.ndjson', 'utf8');
-  const replay = async (stdin: string) => (await zablab(['replay', '-'], { stdin })).code;
-  expect([await replay(text), await replay(text.replace('0.9.0', '0.10.0'))]).toEqual([0, 1]);
-});
-
-test.each(['packet-loss', 'many-watches', 'live-ensemble'])(
-  'the link to %s from 0.9 replays as it ran',
-  async (name) => {
-    const fragment = kept(`${name}-0.9.0.fragment`);
-    const { link } = (await readFragment(fragment))!;
-    expect(JSON.parse((await zablab(['run', fragment, '--json'])).out).traceHash).toBe(link.hash);
-  },
-);
-
-test('an old run under loss says how to get the corrected result', async () => {
-  expect((await zablab(['run', kept('packet-loss-0.9.0.fragment')])).out).toContain('Remove "traceVersion"');
-});
-
-test('a vote stays lost after the loss has ended only as 0.11.0 ran it', () => {
-  const text = kept('ended-loss-0.11.0.yaml');
-  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old')));
-  const { traceHash, violation } = play(text);
-  expect(text).toContain(traceHash);
-  expect(violation?.id).toBe('I-LIVE');
-  expect(mayHaveRunDifferently('0.11.0', text)).toBe(true);
-  expect(play(text.replace('traceVersion: 0.11.0', '')).violation).toBeNull();
-});
-
-test('a burst outlasts its repair under simple timing only as 0.13.0 ran it', async () => {
+test("a burst doesn't outlast its repair under simple timing", async () => {
   const { link } = (await readFragment(kept('simple-burst-0.13.0.fragment')))!;
   const text = 'text' in link.scenario ? link.scenario.text : '';
-  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old')));
-  expect(play(text)).toMatchObject({ traceHash: link.hash, ok: false });
-  expect(play(text.replace('traceVersion: 0.13.0', '')).ok).toBe(true);
+  expect(runToEnd(openRun(parseScenario(text, 'run'))).ok).toBe(true);
 });

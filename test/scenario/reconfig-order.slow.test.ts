@@ -123,10 +123,7 @@ test.for(['fixed', 'master', '3.8.0'])(
   },
 );
 
-test.for([
-  ['a restarted leader remembers the second of two overlapping reconfigs', '', []],
-  ['in a run that 0.9.0 saved, it forgets that reconfig, and I-SPEC reports it', 'traceVersion: 0.9.0\n', ['I-SPEC']],
-] as const)('%s', ([, version, violated]) => {
+test('a restarted leader remembers the second of two overlapping reconfigs', () => {
   const script = [
     ...OVERLAPPING_RECONFIGS,
     `bob: ${SAME_MEMBERS}\n    async: true`,
@@ -135,28 +132,25 @@ test.for([
     'start: s1, s2, s3',
     'until: all serving',
   ];
-  const { properties } = runToEnd(openScript(script, `${HEAD}${BOTH}${version}check: [I-SPEC]\n`));
-  expect(properties.filter(({ status }) => status === 'violated').map(({ id }) => id)).toEqual(violated);
+  const { properties } = runToEnd(openScript(script, `${HEAD}${BOTH}check: [I-SPEC]\n`));
+  expect(properties.filter(({ status }) => status === 'violated').map(({ id }) => id)).toEqual([]);
 });
 
-test.for(['', 'traceVersion: 0.10.0\n'])(
-  'PrepRequestProcessor ends with its leader, even after a reconfig had to wait %s',
-  (version) => {
-    const script = [
-      ...OVERLAPPING_RECONFIGS,
-      'stall: { server: s3, thread: LearnerHandler, for: 20s }',
-      `bob: ${SAME_MEMBERS}\n    async: true`,
-      'until: s3 is LOOKING',
-      'wait: 10ms',
-    ];
+test('PrepRequestProcessor ends with its leader, even after a reconfig had to wait', () => {
+  const script = [
+    ...OVERLAPPING_RECONFIGS,
+    'stall: { server: s3, thread: LearnerHandler, for: 20s }',
+    `bob: ${SAME_MEMBERS}\n    async: true`,
+    'until: s3 is LOOKING',
+    'wait: 10ms',
+  ];
 
-    const run = openScript(script, HEAD + BOTH + version);
-    const kindsOf = ({ ensemble: { world } }: Run) =>
-      [...peek(world.parts, nodeOf(world, 2).part).threads.keys()].map(kindOf);
-    expect(runToEnd(run).expectations.filter(({ ok }) => !ok)).toEqual([]);
-    expect(kindsOf(run)).not.toContain(PREP);
-  },
-);
+  const run = openScript(script, HEAD + BOTH);
+  const kindsOf = ({ ensemble: { world } }: Run) =>
+    [...peek(world.parts, nodeOf(world, 2).part).threads.keys()].map(kindOf);
+  expect(runToEnd(run).expectations.filter(({ ok }) => !ok)).toEqual([]);
+  expect(kindsOf(run)).not.toContain(PREP);
+});
 
 /**
  * The leader, s3, is held up in the middle of a reconfiguration with a write behind it, and loses its followers
@@ -214,10 +208,7 @@ test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
   },
 );
 
-test.for([
-  ['a leader also waits', '', ['file', 'step down']],
-  ["in a run that 0.10.0 saved, it doesn't wait", 'traceVersion: 0.10.0\n', ['step down', 'file']],
-] as const)("%s for a proposed configuration's file", ([, version, order]) => {
+test("a leader also waits for a proposed configuration's file", () => {
   const script = [
     ...CONNECTED,
     `bob: ${SAME_MEMBERS}\n    async: true`,
@@ -226,12 +217,7 @@ test.for([
     'isolate: s3',
     'wait: 30s',
   ];
-  expect(orderOfStepDown(openScript(script, HEAD + BOTH + version), 'zoo.cfg.dynamic.next')).toEqual(order);
-});
-
-test('in a run that 0.10.0 saved, the leader steps down first', () => {
-  const run = openScript(heldActivation(STALLED_HANDLERS, 'wait: 1s'), `${HEAD}${BOTH}traceVersion: 0.10.0\n`);
-  expect(orderOfStepDown(run)).toEqual(['step down', 'file']);
+  expect(orderOfStepDown(openScript(script, HEAD + BOTH), 'zoo.cfg.dynamic.next')).toEqual(['file', 'step down']);
 });
 
 describe.for(['create', 'append', 'fsync', 'rename'])(

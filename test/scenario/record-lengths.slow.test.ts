@@ -63,13 +63,6 @@ test('at the limit that hunts draw, restoring too many watches gets a warning in
   ]);
 });
 
-test('a run that 0.9.0 stored has neither limit', () => {
-  expect(stateOfS1(runText(`${RAISED}\ntraceVersion: 0.9.0`, joinBySnapshot('3MB')))).toBe('FOLLOWING');
-  expect(
-    runText(`${withLimit('4KB')}\ntraceVersion: 0.9.0`, [...watchMany(200), '{ alice: ls /, expect: ok }']).result.ok,
-  ).toBe(true);
-});
-
 const RAISE_AND_READ = [
   'until: all serving',
   '{ repeat: all, do: [restart: { server: $it, jute.maxbuffer: 8MB }, until: all serving] }',

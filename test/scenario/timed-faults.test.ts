@@ -1,16 +1,13 @@
 // A fault with `for` ends by itself, and ends nothing else.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { actionToScriptLine } from '../../src/actions/line.ts';
-import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { peek } from '../../src/base/parts.ts';
 import { drawBelow, makeKey } from '../../src/base/random.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { explainLine } from '../../src/explain/line/explain-line.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -117,7 +114,7 @@ test('of two timed faults that take a server down, the longer one lasts', () => 
   expect(wrong).toEqual([]);
 });
 
-test('in a run of 0.9.0, a short restart still ends a longer fault', () => {
+test("a short restart doesn't end a longer fault", () => {
   const lines = [
     'until: all serving',
     '{ restart: s1, for: 5s }',
@@ -126,18 +123,7 @@ test('in a run of 0.9.0, a short restart still ends a longer fault', () => {
     'check: s1 is down',
   ];
 
-  expect([runText('', lines).result.ok, runText('traceVersion: 0.9.0', lines).result.ok]).toEqual([true, false]);
-  expect(mayHaveRunDifferently('0.9.0', lines.join('\n'))).toBe(true);
-  expect(mayHaveRunDifferently('0.9.0', '{"for":"1s","restart":"s1"}')).toBe(true);
-});
-
-test('a link from 0.9.0 in which a short restart ends a longer fault replays as it ran', async () => {
-  const { link } = (await readFragment(readFileSync('test/kept/longer-fault-0.9.0.fragment', 'utf8').trim()))!;
-  const text = 'text' in link.scenario ? link.scenario.text : '';
-  const hashOf = (source: string): string => runToEnd(openRun(parseScenario(source, 'old'))).traceHash;
-
-  expect(hashOf(text)).toBe(link.hash);
-  expect(hashOf(text.replace('traceVersion: 0.9.0', ''))).not.toBe(link.hash);
+  expect(runText('', lines).result.ok).toBe(true);
 });
 
 test("a fault that has been repaired doesn't end the next one", () => {

@@ -183,7 +183,6 @@ describe('a line that needs a server to be down', () => {
   test.for([
     'clicks: [{ at: 1s, stop: s1 }, { at: 1s, start: s1 }]',
     'script: [{ at: 1s, stop: s1 }, { at: 1s, start: s1 }]\nexpect: [violates: I-LOSS]',
-    'script: [wait: 1s, stop: s1, start: s1]\ntraceHash: 0123456789abcdef\ntraceVersion: 0.4.0',
   ])("a click or a counterexample doesn't wait (%#)", (text) =>
     expect(runToEnd(open(text)).servers[0]?.state).toBe('down'),
   );

@@ -1,12 +1,6 @@
 // With `curator: true`, a client opens a new session after it has lost one.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readFragment } from '../../src/scenario/share/fragment.ts';
-import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
-import { runToEnd } from '../../src/simulation/result.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
 import { runText } from '../support/run-text.ts';
 import { sampleOf } from '../support/sample.ts';
 
@@ -26,18 +20,4 @@ test.for(LOSSES)('after %s, the client works again, with or without its own open
     expect([result.violation, ...result.expectations.filter(({ ok }) => !ok)]).toEqual([null]);
     expect(notes.filter((note) => note.type === 'client-session' && note.how === 'created').length).toBeGreaterThan(1);
   }
-});
-
-const kept = (name: string): string => readFileSync(`test/kept/curator-0.6.0.${name}`, 'utf8');
-
-test('a counterexample, a link, and a recording from 0.6 replay as they ran', async () => {
-  const counterexample = parseScenario(kept('yaml'), 'old.yaml');
-  expect(runToEnd(openRun(counterexample)).traceHash).toBe(counterexample.document.traceHash);
-  const { link } = (await readFragment(kept('fragment').trim()))!;
-  expect(runToEnd(openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link'))).traceHash).toBe(
-    link.hash,
-  );
-
-  const { scenario, options, session } = parseScenarioOrRecording(kept('ndjson'), 'old.ndjson');
-  expect(runToEnd(openRun(scenario, options)).traceHash).toBe(session!.end!.traceHash);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { runText } from '../support/run-text.ts';
 
 const ANN = 'clients: [{ name: ann, servers: s3 }]';
@@ -19,10 +18,8 @@ test.for([
       '{ until: nobody holds /lock, within: 2s }',
     ],
   ],
-] as const)('a wrong pass now fails, except in an older link: %s %s', ([head, lines]) => {
+] as const)("a paused, dead, or uncommitted state doesn't meet a condition: %s %s", ([head, lines]) => {
   expect(resultOf(head, lines).ok).toBe(false);
-  expect(mayHaveRunDifferently('0.10.0', [head, ...lines].join('\n'))).toBe(true);
-  expect(resultOf(`${head}\ntraceVersion: 0.10.0`, lines).ok).toBe(true);
 });
 
 test('a verb still selects a paused server as serving', () => {

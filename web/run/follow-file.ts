@@ -149,7 +149,7 @@ async function open(turn: Turn, content: GoodContent): Promise<void> {
   if (content.kind === 'experiment') return openExperiment(content.text);
 
   const load = getState().run === null ? loadRun : loadOtherRun;
-  if (await load(turn, await linkedRun(content.link))) await compareWithLink(turn, content.link);
+  if (await load(turn, linkedRun(content.link))) await compareWithLink(turn, content.link);
   shownSeed = getState().run?.seed ?? null;
 }
 

@@ -1,7 +1,6 @@
 /** Exports files about the run, with the same writers as `npx zablab report`. */
 import { assert } from '../../src/base/assert.ts';
 import { hashText } from '../../src/base/hash.ts';
-import { lacksAnyCorrection } from '../../src/base/corrections.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { startReportCollector } from '../../src/explain/report/collect.ts';
 import { formatShiVizLog } from '../../src/explain/report/shiviz.ts';
@@ -36,8 +35,7 @@ function formatSession(session: Session): string {
   return formatRecording({
     head: {
       ...head,
-      // The version selects the corrections that a replay has.
-      version: lacksAnyCorrection(head.version) ? head.version : VERSION,
+      version: VERSION,
       seed: run.seed,
       preset: run.preset,
       mutations: overrides.mutations === undefined ? head.mutations : [...overrides.mutations],

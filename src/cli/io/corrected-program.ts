@@ -8,7 +8,6 @@ import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { findProgramPaths, readProgram, withProgram } from '../../scenario/programs/embed.ts';
-import { withCurrentClient } from '../../scenario/trace-version.ts';
 import { readYaml, valueAt, type YamlPath } from '../../scenario/yaml-text.ts';
 
 const FLAG = { file: '--program', line: 0, column: 0 };
@@ -48,7 +47,7 @@ export function withProgramFile(text: string, file: string): string {
 
   return programs.reduce(
     (changed, { path, main }) => (main === (same ?? main) ? withProgram(changed, path, files) : changed),
-    withCurrentClient(text),
+    text,
   );
 }
 

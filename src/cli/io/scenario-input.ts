@@ -16,7 +16,6 @@ import { resolveLegacyName } from '../../scenario/legacy-names.ts';
 import { describeUnknownFields, type RunLink } from '../../scenario/link.ts';
 import { embedPrograms } from '../../scenario/programs/embed.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
-import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
 import { RECORDING_BYTES_MAX, isRecordingFile } from '../../simulation/recording-format.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
@@ -90,8 +89,7 @@ async function readInput(named: string, terminal: Terminal): Promise<ScenarioInp
 
   if ('text' in scenario) return { file: 'link', text: scenario.text, link };
 
-  const read = readBuiltInOrThrow(scenario.name, 'link');
-  return { ...read, text: await withLinkedVersion(read.text, link), link };
+  return { ...readBuiltInOrThrow(scenario.name, 'link'), link };
 }
 
 /** Returns the sorted names of the built-in scenarios, such as `failures/leader-crash`. */

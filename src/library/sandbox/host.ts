@@ -97,7 +97,7 @@ export class Host {
     fail: (kind, error) => {
       const message = clip(error);
       if (kind === 'assertion') return this.#act({ type: 'fail', kind, message });
-      const limit = this.#program.isLegacy ? null : findLimitBehind(message);
+      const limit = findLimitBehind(message);
       this.#act({ type: 'fail', kind: limit === null ? 'exception' : 'limit', message: limit ?? message });
     },
     warn: (cause, error) => {
@@ -158,11 +158,11 @@ export class Host {
   toGuestEvent(event: ProgramEvent): object {
     switch (event.type) {
       case 'start': {
-        const { files, entry, options, isLegacy } = this.#program;
+        const { files, entry, options } = this.#program;
         this.#name = event.name;
         this.#nextId = event.firstId;
         this.#random = makeRandom(String(event.seed));
-        return { type: 'start', name: event.name, main: mainFileOf(files), entry, options, isLegacy };
+        return { type: 'start', name: event.name, main: mainFileOf(files), entry, options };
       }
       case 'reply':
         return { type: 'settle', id: event.id, ...this.#decodeReply(event.id, event.reply) };
@@ -211,10 +211,6 @@ export class Host {
     assert(request !== undefined, 'a reply has a request');
     this.#requests.delete(id);
     try {
-      if (this.#program.isLegacy && request.operation.op === 'closeSession' && reply.error !== 'OK') {
-        throw new ZooKeeperError(reply.error, '');
-      }
-
       const value = request.decode(reply);
       // `command` resolves with text, and takes no watcher.
       if (typeof value === 'string') return { json: JSON.stringify(value) };

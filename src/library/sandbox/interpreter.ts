@@ -77,7 +77,7 @@ class QuickJsInterpreter implements Interpreter {
   /** Runs the files' top-level code once, so that its errors are reported before the run. */
   #evaluate(files: ProgramFiles): LoadedProgram {
     const code = compileProgram(files);
-    const sandboxed = new SandboxedProgram(this.#engine, code, { files, entry: '', options: {}, isLegacy: false });
+    const sandboxed = new SandboxedProgram(this.#engine, code, { files, entry: '', options: {} });
     this.#reset();
     const failure = sandboxed
       .run({ nowMs: 0 }, { type: 'load', main: code.main })

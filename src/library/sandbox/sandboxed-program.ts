@@ -50,7 +50,6 @@ export class SandboxedProgram {
   exceeded: { readonly message: string; readonly place: SourceLine | null } | null = null;
   readonly #engine: Engine;
   readonly #code: CompiledProgram;
-  readonly #isLegacy: boolean;
   #guest: Guest | null = null;
   #commands: ProgramCommand[] = [];
   #interrupts = 0;
@@ -66,7 +65,6 @@ export class SandboxedProgram {
   constructor(engine: Engine, code: CompiledProgram, program: ClientProgram) {
     this.#engine = engine;
     this.#code = code;
-    this.#isLegacy = program.isLegacy;
     this.host = new Host(
       program,
       { markers: code.markers, current: (prefersMain) => this.#findPlace(prefersMain) },
@@ -242,7 +240,7 @@ export class SandboxedProgram {
       return { value: this.host.methods[method]?.(...Array.from({ length: ARGUMENTS_MAX }, (_, i) => args[i])) };
     } catch (error) {
       const refusal = error instanceof Error ? error.message : String(error);
-      if (error instanceof LimitError && !this.#isLegacy) {
+      if (error instanceof LimitError) {
         this.#exceed(`passed too much data to ${refusal}`, this.#findPlace(false));
       }
       // Programs catch errors in order to retry, which would hide a call that can never work.

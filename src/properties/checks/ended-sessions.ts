@@ -41,7 +41,6 @@ export function checkEndedSessions(
   { node }: NoteOrigin,
   late: LateClients,
 ): EndedSessionFinding | null {
-  if (ghost.reader?.spec.lacks.has('ended-session-check') === true) return null;
   if (note.type === 'client-state') return late.has(node) ? checkReconnection(ghost, note) : null;
 
   const server = ghost.servers[node];

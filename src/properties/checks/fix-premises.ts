@@ -258,7 +258,7 @@ function checkLastCommit({ ghost, reader, ctx }: Subject, { oldVoters }: Memory)
 function checkAckedHistory({ ghost, reader, ctx }: Subject): BrokenPremise | null {
   const server = ghost.servers[ctx.node];
   const isReal = reader.spec.servers[ctx.node]?.isReal === true;
-  if (server === undefined || isReal || !ctx.config.forceSync || ctx.config.lacks.has('durable-reload')) return null;
+  if (server === undefined || isReal || !ctx.config.forceSync) return null;
 
   const acked = copyAppliedHistory(server.line);
   absorbCommittedTail(acked, ghost.committed);

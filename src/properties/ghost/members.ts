@@ -13,7 +13,7 @@ export function recordActivatedConfig(
   server: ServerGhost,
   { version, verifier }: NoteOf<'config-activated'>,
 ): void {
-  const dropsList = server.editedVoters !== null && knowsListsAreDropped(ghost);
+  const dropsList = server.editedVoters !== null;
   server.editedVoters = null;
 
   const outlastsList = dropsList && version === ghost.config.version;
@@ -26,12 +26,8 @@ export function recordEditedList(ghost: GhostState, server: ServerGhost, voters:
 
   const { version, verifier } = ghost.config;
   const unedited = ghost.servers.flatMap((each) => (each?.editedVoters === null ? each.sid : []));
-  const willBeDropped = version > 0 && formsQuorum(verifier, unedited) && knowsListsAreDropped(ghost);
+  const willBeDropped = version > 0 && formsQuorum(verifier, unedited);
   if (!willBeDropped) adoptConfig(ghost, { version, verifier: makeMajority(voters) });
-}
-
-function knowsListsAreDropped({ reader }: GhostState): boolean {
-  return reader?.spec.lacks.has('dropped-lists') !== true;
 }
 
 function adoptConfig(ghost: GhostState, config: GhostState['config']): void {

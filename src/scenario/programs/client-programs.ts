@@ -1,6 +1,5 @@
 /** Which program each client of a scenario runs. */
 
-import { lacksCorrection } from '../../base/corrections.ts';
 import type { ClientProgram, ProgramFiles } from '../../programs/program.ts';
 import type { ScenarioDocument } from '../document.ts';
 import { typeOptions } from './option-types.ts';
@@ -15,12 +14,7 @@ export function clientProgramOf(
 ): ClientProgram | null {
   return run === undefined || typeof program !== 'object'
     ? null
-    : {
-        files: program,
-        entry: run,
-        options: typeOptions(document.options ?? {}),
-        isLegacy: lacksCorrection(document.traceVersion, 'program-client'),
-      };
+    : { files: program, entry: run, options: typeOptions(document.options ?? {}) };
 }
 
 export function runsPrograms({ clients = [] }: ScenarioDocument): boolean {

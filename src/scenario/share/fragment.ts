@@ -12,7 +12,6 @@ import {
   type RunLink,
   type PackedPart,
 } from '../link.ts';
-import { withLinkedVersion } from './linked-version.ts';
 
 export interface DecodedLink {
   readonly link: RunLink;
@@ -31,12 +30,7 @@ export async function readFragment(fragment: string): Promise<DecodedLink | null
     text: 'packed' in scenario ? await unpack(scenario.packed, 'text', isChanged) : null,
     clicks: clicks === null ? null : await unpack(clicks, 'clicks', isChanged),
   });
-  if ('name' in link.scenario) return { link, isChanged, unknownFields };
-  return {
-    link: { ...link, scenario: { text: await withLinkedVersion(link.scenario.text, link) } },
-    isChanged,
-    unknownFields,
-  };
+  return { link, isChanged, unknownFields };
 }
 
 export async function writeFragment(link: RunLink): Promise<string> {

@@ -23,8 +23,7 @@ export function writeHuntedScript(
   { seed, preset, mutations, mode, check }: Pick<RunOptions, 'seed' | 'preset' | 'mutations' | 'mode' | 'check'>,
   clicks: readonly ManualAction[],
 ): string {
-  // A hunt makes new runs, so it uses the current client.
-  const { traceVersion: _, ...own } = readRunKeys(scenario);
+  const own = readRunKeys(scenario);
   const added = clicks.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...parseClickLine(line) }));
   const overrides = Object.entries({ seed, preset, mutations, mode, check }).filter(([, value]) => value !== undefined);
 

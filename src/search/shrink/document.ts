@@ -1,7 +1,6 @@
 /** A scenario file as plain values, in which every scalar is text. Shrinking operates on this form. */
 
 import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
-import { mayHaveRunDifferently } from '../../base/corrections.ts';
 import type { ScenarioDocument } from '../../scenario/document.ts';
 import { actorKey } from '../../scenario/modifiers.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -35,12 +34,7 @@ export function readAllKeys({ source, file }: Scenario): PlainMapping {
 
 /** Returns what a counterexample keeps of a scenario's file. */
 export function readRunKeys(scenario: Scenario): PlainMapping {
-  const selectsModel = mayHaveRunDifferently(scenario.document.traceVersion, scenario.source);
-  return Object.fromEntries(
-    Object.entries(readAllKeys(scenario)).filter(
-      ([key]) => !COMMENTARY_KEYS.includes(key) || (key === 'traceVersion' && selectsModel),
-    ),
-  );
+  return Object.fromEntries(Object.entries(readAllKeys(scenario)).filter(([key]) => !COMMENTARY_KEYS.includes(key)));
 }
 
 export function isPlainMapping(value: unknown): value is PlainMapping {

@@ -257,7 +257,7 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
   const ended =
     (shrinking.isApplication ? runAndUpdateExpectations(file, wanted) : null) ?? chooseEndTime(file, shrinking);
   const { traceHash } = ended.result;
-  const text = formatScenarioFile({ ...ended.file, traceHash, traceVersion: ended.file['traceVersion'] ?? VERSION });
+  const text = formatScenarioFile({ ...ended.file, traceHash, traceVersion: VERSION });
   const scenario = parseScenario(text, 'shrunk');
   const result = runToEnd(openRun(scenario));
   assert(result.traceHash === traceHash && isViolated(result, wanted), 'a shrunk file runs as its values did');

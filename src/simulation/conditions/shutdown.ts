@@ -3,7 +3,6 @@
 import type { Action } from '../../actions/action.ts';
 import { endsAllFaults } from '../../actions/note.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
-import { lacksCorrection } from '../../base/corrections.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 
@@ -17,9 +16,6 @@ function needsDown(action: Action, node: number): boolean {
 
 /** A counterexample repeats each action at the moment that a search chose, so its lines don't wait. */
 export function isReplayedLine({ document }: Scenario, { at }: ScriptLine): boolean {
-  const { traceHash, traceVersion, expect = [] } = document;
-  if (traceHash !== undefined && (traceVersion === undefined || lacksCorrection(traceVersion, 'shutdown-wait'))) {
-    return true;
-  }
+  const { expect = [] } = document;
   return at !== undefined && expect.some((each) => 'violates' in each);
 }

@@ -46,7 +46,6 @@ import { findMissingParent } from './missing-parents.ts';
 import { misspelledPathWarnings } from './misspelled-paths.ts';
 import { followFaults, NO_FAULTS_WATCHED, watchFault, type FaultWatch } from './misspent-faults.ts';
 import { addNearMiss, NO_NEAR_MISSES, type NearMisses } from './near-misses.ts';
-import { oldTimingWarning } from './old-timing.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
@@ -172,7 +171,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
     if (account.unmatchedTerms.length > 0) account.unmatchedTerms = followTerms(account.unmatchedTerms, note);
     if (account.moves.length > 0) onMoveProgress(account, record.node, note);
-    warn(account, modelGapWarning(scenario, ensemble, note));
+    warn(account, modelGapWarning(ensemble, note));
     warn(account, releaseDifferenceWarning(ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
@@ -202,12 +201,12 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
   }
 }
 
-function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
+function modelGapWarning(ensemble: Ensemble, note: EventNote): RunWarning | null {
   if (note.type === 'elected' || note.type === 'notification-timeout') return silentHostWarning(ensemble);
   if (note.type === 'logged') return newerTxnWarning(ensemble, note);
   if (note.type === 'recovered') return newerTxnWarning(ensemble, note) ?? omittedServerWarning(ensemble);
   if (note.type === 'node-up' && isServer(ensemble, ensemble.world.record.node)) return refusedConfigWarning(ensemble);
-  return oldTimingWarning(scenario, ensemble, note);
+  return null;
 }
 
 function onMoveProgress(account: ScriptAccount, node: number, note: EventNote): void {

@@ -1,6 +1,5 @@
 /** Context of a client's code: its memory, configuration and decisions, and the application that uses it, if any. */
 
-import { NONE_MISSING, type MissingCorrections } from '../../base/corrections.ts';
 import type { Ref } from '../../base/parts.ts';
 import type { Context, Effect, Item } from '../../base/step.ts';
 import { CLIENT_PORT } from '../server/protocol.ts';
@@ -22,8 +21,6 @@ export interface ClientConfig {
   readonly cleanupPauseMs: number;
   /** A longer reply breaks the connection (ClientCnxnSocket.readLength). */
   readonly packetBytesMax: number;
-  /** Whether a workload's failed recipe is followed by the next one at its rate, instead of after a short pause. */
-  readonly keepsRateAfterFailure: boolean;
   /** Whether the client accepts a read-only server while no other one is available (CLI-15). */
   readonly canBeReadOnly: boolean;
   /**
@@ -33,7 +30,6 @@ export interface ClientConfig {
   readonly followsCurator: boolean;
   /** The ephemeral znode that the client creates in each session; null for none. */
   readonly registers: string | null;
-  readonly lacks: MissingCorrections;
   /** The client's IP address, which other clients may share; null gives it a unique one. */
   readonly address: string | null;
 }
@@ -51,11 +47,9 @@ export function makeClientConfig(
     connectDelayMs: 1000,
     cleanupPauseMs: 0,
     packetBytesMax: Infinity,
-    keepsRateAfterFailure: true,
     canBeReadOnly: false,
     followsCurator: false,
     registers: null,
-    lacks: NONE_MISSING,
     address: null,
     ...options,
   };

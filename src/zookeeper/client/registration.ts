@@ -52,9 +52,9 @@ export function isRegistrationCall(call: number): boolean {
  * There are ranges for 1,000 nodes, and traces contain their IDs. So each later node takes the upper half of an earlier
  * one's.
  */
-function firstCallOf({ node, config }: ClientContext): number {
+function firstCallOf({ node }: ClientContext): number {
   const first = FIRST_CALL + node * CALLS_PER_CLIENT;
-  if (first < CALLS_END || config.lacks.has('late-registrations')) return first;
+  if (first < CALLS_END) return first;
   return FIRST_CALL + (first - CALLS_END) + CALLS_PER_CLIENT / 2;
 }
 

@@ -142,9 +142,7 @@ export function endWorkloadCall(ctx: ClientContext, call: number, wasServed: boo
 
   own(ctx.parts, ctx.refs.client).workloads = workloads.with(index, {
     ...workload,
-    nextAt: wasServed
-      ? workload.nextAt
-      : Math.max(ctx.config.keepsRateAfterFailure ? workload.nextAt : 0, ctx.now + RETRY_PAUSE_US),
+    nextAt: wasServed ? workload.nextAt : Math.max(workload.nextAt, ctx.now + RETRY_PAUSE_US),
     awaited: workload.awaited.filter((each) => each !== call),
   });
 

@@ -19,8 +19,8 @@ const HUNTED_LIMIT = 1024;
 
 /** Whether the request exceeds jute.maxbuffer. If so, emits a note, and the caller must close the connection. */
 export function refusesAsTooLong(ctx: ServerContext, { session }: Readonly<Connection>, operation: Operation): boolean {
-  const { juteMaxBuffer: limit, lacks } = ctx.config;
-  const countsWatches = limit > HUNTED_LIMIT && !lacks.has('record-lengths');
+  const limit = ctx.config.juteMaxBuffer;
+  const countsWatches = limit > HUNTED_LIMIT;
   const bytes = Math.max(
     REQUEST_HEADER_BYTES + bytesOfWrite(operation),
     countsWatches ? bytesOfSetWatches(operation) : 0,

@@ -41,9 +41,7 @@ export function bootQuorumPeer(ctx: ZabContext): void {
 export function stepQuorumPeer(ctx: ZabContext, input: Item): void {
   const { stage } = peek(ctx.parts, ctx.refs.peer);
   if (input.type === 'interrupted') own(ctx.parts, ctx.refs.peer).stopping = true;
-  if (stage !== 'boot' && isFailedSnapshotSync(input) && !ctx.config.lacks.has('durable-reload')) {
-    return exit(ctx, 'snapshot-failed');
-  }
+  if (stage !== 'boot' && isFailedSnapshotSync(input)) return exit(ctx, 'snapshot-failed');
 
   switch (stage) {
     case 'boot':

@@ -184,11 +184,11 @@ export function fastForward(ctx: ZabContext): void {
  * fails, returns -1 and ends the process.
  */
 export function lastLoggedZxid(ctx: ZabContext): Zxid {
-  return reloadIfCleared(ctx, true) ? peek(ctx.parts, ctx.refs.database).lastProcessedZxid : noZxid;
+  return reloadIfCleared(ctx) ? peek(ctx.parts, ctx.refs.database).lastProcessedZxid : noZxid;
 }
 
 /** Returns false, and ends the process, if the database is cleared and can't be loaded. */
-export function reloadIfCleared(ctx: ZabContext, syncsSnapshot: boolean): boolean {
+export function reloadIfCleared(ctx: ZabContext): boolean {
   if (peek(ctx.parts, ctx.refs.database).initialized) return true;
   if (!restoreDatabase(ctx)) {
     ctx.effects.push({ type: 'exit', reason: 'database-not-loaded' });
@@ -196,7 +196,7 @@ export function reloadIfCleared(ctx: ZabContext, syncsSnapshot: boolean): boolea
   }
 
   // Fsync any snapshot whose last transaction is missing from the log, because its earlier fsync may have failed.
-  if (syncsSnapshot) syncRecovered(ctx, snapshotsAheadOfLog(ctx));
+  syncRecovered(ctx, snapshotsAheadOfLog(ctx));
   return true;
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scenarioWith } from '../../programs/run-program.ts';
@@ -33,9 +33,4 @@ test.for([
 ] as const)('%s checks progress, so the hunt says nothing about that', async ([, source, keys]) => {
   const { out } = await zablab(['hunt', '-', '--runs', '1', '--jobs', '1'], { stdin: scenarioWith(source, keys) });
   expect(out).toMatch(/^No violations found\.\n1 run/);
-});
-
-test('a counterexample from 0.5 is minimized with the client that it ran with', async () => {
-  const stdin = readFileSync('test/kept/application-client-0.5.0.yaml', 'utf8');
-  expect((await zablab(['shrink', '-'], { stdin })).out).toContain('traceVersion: 0.5.0');
 });

@@ -13,7 +13,6 @@ ensemble:
   reconfigEnabled: true
   skipACL: true
 until: 40s
-traceVersion: 0.2.0
 clients:
   - { name: c1, connectDelay: 100ms }
   - c2

@@ -3,7 +3,6 @@
 import { listBuiltInScenarios, readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import type { FollowedFile } from '../../../src/scenario/followed-file.ts';
 import * as fragment from '../../../src/scenario/share/fragment.ts';
-import { withLinkedVersion } from '../../../src/scenario/share/linked-version.ts';
 import { importShared, moduleLoader } from '../module-copies.ts';
 import { storageOf } from '../simulated-tabs.ts';
 import { PAGE_MODULES, type PageModules } from './page-modules.ts';
@@ -49,7 +48,6 @@ export function startPage(hash: string, options: PageOptions = {}) {
       readFragment: clock.instant(fragment.readFragment),
       writeFragment: clock.instant(fragment.writeFragment),
     },
-    'src/scenario/share/linked-version.ts': { withLinkedVersion: clock.instant(withLinkedVersion) },
   };
 
   const setAddress = (_state: unknown, _title: string, address: string) => (location.hash = address);

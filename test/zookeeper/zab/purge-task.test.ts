@@ -75,6 +75,5 @@ test.for([
   ['fails', '  - disk: { server: s1, fail: delete }\n'],
 ])('a sync waits until the purge that has begun %s', ([, fault]) => {
   const text = `${STALLED_PURGE}${fault}  - unstall: { server: s1, thread: PurgeTask }\n  - until: s1 serving\n    within: 1s\n`;
-  const isOk = (source: string): boolean => runToEnd(openRun(parseScenario(source, 'purging.yaml'), {})).ok;
-  expect([isOk(text), isOk(`${text}traceVersion: 0.13.0`)]).toEqual([true, false]);
+  expect(runToEnd(openRun(parseScenario(text, 'purging.yaml'), {})).ok).toBe(true);
 });

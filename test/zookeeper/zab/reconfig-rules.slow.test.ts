@@ -1,11 +1,9 @@
-// The rules of `fixed` for reconfiguration and cleanup, and the saved runs from before it had them.
+// The rules of `fixed` for reconfiguration and cleanup.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../../src/actions/note.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { readFragment } from '../../../src/scenario/share/fragment.ts';
-import { withLinkedVersion } from '../../../src/scenario/share/linked-version.ts';
 import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../../src/simulation/run-scenario.ts';
@@ -18,13 +16,12 @@ function play(text: string, options: RunOptions = {}) {
   const exits: string[] = [];
   const saved = parseScenarioOrRecording(text, 'run');
   const run = openRun(saved.scenario, { ...saved.options, ...options });
-  const { traceHash, properties } = runToEnd(run, ({ world: { record } }) => {
+  const { properties } = runToEnd(run, ({ world: { record } }) => {
     notes.push(...notesOf(record));
     if (record.effect?.type === 'exit') exits.push(record.effect.reason);
   });
 
   return {
-    traceHash,
     violated: properties.filter(({ status }) => status === 'violated').map(({ id }) => id),
     notes,
     exits,
@@ -32,56 +29,17 @@ function play(text: string, options: RunOptions = {}) {
 }
 
 test.for([
-  ['new-voters-0.9.0.yaml', 'I-LOSS'],
-  ['new-voters-0.9.0.ndjson', 'I-LOSS'],
-  ['joiner-election-0.9.0.yaml', 'I-STUCK'],
-  ['container-cleanup-0.9.0.yaml', 'I-REF'],
-  ['overlapping-reconfigs-0.9.0.yaml', 'I-SPEC'],
-] as const)('%s replays as it ran, and violates %s only because of its version', ([name, property]) => {
-  const text = kept(name);
-  const { traceHash, violated } = play(text);
-  expect(text).toContain(traceHash);
-  expect(violated).toContain(property);
-  expect(play(text.replace('0.9.0', '0.10.0')).violated).toEqual([]);
-});
-
-test.for(['container-cleanup', 'pending-voter'])('the link %s from 0.9 replays as it ran', async (name) => {
-  const { link } = (await readFragment(kept(`${name}-0.9.0.fragment`).trim()))!;
-  const text = 'text' in link.scenario ? link.scenario.text : '';
-  expect(play(text).traceHash).toBe(link.hash);
-  expect(play(text.replace('traceVersion: 0.9.0', '')).traceHash).not.toBe(link.hash);
-});
-
-const PROMOTED_BY_HAND = `name: An observer becomes a voter by a rolling restart
-ensemble: { servers: 3, observers: 1 }
-script:
-  - until: all serving
-  - restart: { server: "s1, s2, s3", voters: "s1, s2, s3, s4" }
-  - wait: 5s
-  - kill: s1, s2, s3
-  - wait: 3s
-  - start: s1, s2, s3
-  - wait: 5s
-`;
-
-test('a link from 0.9 that edits the members by hand replays as it ran', async () => {
-  const hash = '18638b4098b0a47d';
-  const link = {
-    scenario: { text: PROMOTED_BY_HAND },
-    choices: {},
-    clicks: [],
-    engine: '0.9.0',
-    event: null,
-    hash,
-    marks: [],
-    lesson: null,
-  };
-  expect(play(await withLinkedVersion(PROMOTED_BY_HAND, link)).traceHash).toBe(hash);
-  expect(play(PROMOTED_BY_HAND).traceHash).not.toBe(hash);
+  'new-voters-0.9.0.yaml',
+  'new-voters-0.9.0.ndjson',
+  'joiner-election-0.9.0.yaml',
+  'container-cleanup-0.9.0.yaml',
+  'overlapping-reconfigs-0.9.0.yaml',
+])('%s violates nothing', (name) => {
+  expect(play(kept(name)).violated).toEqual([]);
 });
 
 test('a leader steps down instead of committing a write without the old voters', () => {
-  const { notes } = play(kept('new-voters-0.9.0.yaml').replace('0.9.0', '0.10.0'));
+  const { notes } = play(kept('new-voters-0.9.0.yaml'));
   expect(notes).toContainEqual(expect.objectContaining({ type: 'left-role', role: 'LEADING', why: 'no-old-quorum' }));
 });
 
@@ -129,19 +87,16 @@ test.for(['fixed', '3.5.5', 'master'])(
   '%s proposes nothing between committing a configuration and announcing it',
   (preset) => {
     const text = readFileSync('test/zookeeper/zab/broken-premises/write-during-activation.yaml', 'utf8');
-    const proposesWhileSaving = (source: string): boolean => {
-      const run = openRun(parseScenario(source, 'run'), { preset });
-      let isSaving = false;
-      let proposes = false;
-      runToEnd(run, ({ world: { record } }) => {
-        const types = notesOf(record).map(({ type }) => type);
-        proposes ||= isSaving && types.includes('broadcast');
-        isSaving = types.includes('reconfig-committed') || (isSaving && record.effect?.type !== 'rename');
-      });
+    const run = openRun(parseScenario(text, 'run'), { preset });
+    let isSaving = false;
+    let proposes = false;
+    runToEnd(run, ({ world: { record } }) => {
+      const types = notesOf(record).map(({ type }) => type);
+      proposes ||= isSaving && types.includes('broadcast');
+      isSaving = types.includes('reconfig-committed') || (isSaving && record.effect?.type !== 'rename');
+    });
 
-      return proposes;
-    };
-    expect([proposesWhileSaving(text), proposesWhileSaving(`${text}traceVersion: 0.12.0`)]).toEqual([false, true]);
+    expect(proposes).toBe(false);
   },
 );
 
@@ -164,19 +119,9 @@ script:
 `;
 
 test('a learner forgets an abandoned configuration only after it has saved the new history, and before it saves the epoch', () => {
-  const listLastSteps = (text: string): string[] => {
-    const { notes } = play(text);
-    const sync = notes.slice(notes.findLastIndex(({ type }) => type === 'sync-plan'));
-    return sync
-      .map(({ type }) => type)
-      .filter((type) => ['config-seen', 'snapshot-done', 'current-epoch'].includes(type));
-  };
-  expect(listLastSteps(ABANDONED_CONFIG)).toEqual(['snapshot-done', 'config-seen', 'current-epoch']);
-  expect(listLastSteps(`${ABANDONED_CONFIG}traceVersion: 0.12.0`)).toEqual([
-    'config-seen',
-    'snapshot-done',
-    'current-epoch',
-  ]);
+  const types = play(ABANDONED_CONFIG).notes.map(({ type }) => type);
+  const steps = ['snapshot-done', 'config-seen', 'current-epoch'];
+  expect(types.slice(types.lastIndexOf('sync-plan')).filter((type) => steps.includes(type))).toEqual(steps);
 });
 
 test.for([

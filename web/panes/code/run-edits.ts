@@ -5,7 +5,6 @@
 import { replaceClicksSection, type ManualAction } from '../../../src/scenario/click.ts';
 import { hasPrograms } from '../../../src/scenario/programs/embed.ts';
 import { withOption } from '../../../src/scenario/programs/options.ts';
-import { withCurrentClient } from '../../../src/scenario/trace-version.ts';
 import { createStore } from '../../browser/create-store.ts';
 import type { SourceError } from '../../protocol/assist.ts';
 import { pause, enqueuePaused, move } from '../../run/controller.ts';
@@ -65,13 +64,12 @@ export function stopSearching(message = ''): void {
   showStatus(message);
 }
 
-/** Returns the text to run. If it has an error, shows that and returns null. */
-async function checkEdits(scenario: string): Promise<string | null> {
-  const text = withCurrentClient(scenario);
+/** Returns whether the text can run. If it has an error, shows that. */
+async function checkEdits(text: string): Promise<boolean> {
   const error = (await checkScenarioText(text))?.errors[0]?.source ?? null;
   stopSearching();
   showStatus('', error);
-  return error === null ? text : null;
+  return error === null;
 }
 
 function openEdited(
@@ -90,14 +88,13 @@ function openEdited(
 /** Repeats the open run's actions up to the same time. */
 export async function replayWithEdits(): Promise<void> {
   const { clicks, cursor, playback, invariants } = getState();
-  const { text: draft } = getDraft();
-  const text = await checkEdits(draft);
-  if (text === null) return;
+  const { text } = getDraft();
+  if (!(await checkEdits(text))) return;
 
   // The actions may have been edited too.
   const hasSameClicks = replaceClicksSection(text, clicks) === text;
   if (
-    !(await openEdited(draft, hasSameClicks ? replaceClicksSection(text, []) : text, hasSameClicks ? clicks : [], null))
+    !(await openEdited(text, hasSameClicks ? replaceClicksSection(text, []) : text, hasSameClicks ? clicks : [], null))
   ) {
     return;
   }
@@ -126,8 +123,8 @@ export async function switchOption(name: string, isOn: boolean): Promise<void> {
 
 export async function findBug(): Promise<void> {
   const { text: draft } = getDraft();
-  const text = await checkEdits(replaceClicksSection(draft, []));
-  if (text === null) return;
+  const text = replaceClicksSection(draft, []);
+  if (!(await checkEdits(text))) return;
 
   pause();
   const { run } = getState();

@@ -21,7 +21,6 @@ export const toUnits = (bytes: Uint8Array): string => {
 };
 
 const listEntries = (_key: string, value: unknown): unknown => {
-  if (guest.isLegacy) return value;
   if (value instanceof Map) return Object.fromEntries(value);
   return value instanceof Set ? [...value] : value;
 };

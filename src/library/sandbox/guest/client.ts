@@ -49,8 +49,8 @@ export const client = {
     return guest.view.session;
   },
   open: (): void => {
-    const { view, isClosing, isLegacy } = guest;
-    if (view.state === 'CONNECTING' && view.session === NO_SESSION && !isClosing && !isLegacy) return;
+    const { view, isClosing } = guest;
+    if (view.state === 'CONNECTING' && view.session === NO_SESSION && !isClosing) return;
     ask('open', []);
     endSession();
     guest.isClosing = false;

@@ -11,7 +11,6 @@ interface StartEvent {
   readonly main: string;
   readonly entry: string;
   readonly options: unknown;
-  readonly isLegacy: boolean;
 }
 
 interface SettleEvent {
@@ -63,8 +62,7 @@ export const events = {
       const module = (await import(main)) as Record<string, unknown>;
       ask('exports', [Object.keys(module).filter((name) => typeof module[name] === 'function')]);
     }),
-  start: ({ name, main, entry, options, isLegacy }: StartEvent): void => {
-    guest.isLegacy = isLegacy;
+  start: ({ name, main, entry, options }: StartEvent): void => {
     client.name = name;
     background(async () => {
       const module = (await import(main)) as Record<string, Callback>;
@@ -75,7 +73,7 @@ export const events = {
   watch: ({ ids, event }: { ids: readonly number[]; event: object }): void => {
     const due = ids.flatMap((id) => watchers.get(id)?.watcher ?? []);
     for (const id of ids) watchers.delete(id);
-    for (const watcher of guest.isLegacy ? due : new Set(due)) background(watcher, { ...event });
+    for (const watcher of new Set(due)) background(watcher, { ...event });
   },
   connection: ({ state, endedWatches }: { state: string; endedWatches: readonly number[] }): void => {
     const { ending, view } = guest;

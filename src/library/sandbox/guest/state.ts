@@ -45,11 +45,9 @@ interface GuestState {
   /** Resolves when the session ends. */
   ending: { readonly promise: Promise<void>; readonly resolve: () => void; session: string | undefined } | null;
   isClosing: boolean;
-  /** Whether the client behaves as in 0.5, for runs that were saved then. */
-  isLegacy: boolean;
 }
 
-export const guest: GuestState = { view: {}, turn: {}, handler: null, ending: null, isClosing: false, isLegacy: false };
+export const guest: GuestState = { view: {}, turn: {}, handler: null, ending: null, isClosing: false };
 export const pending = new Map<unknown, PendingCall>();
 export const watchers = new Map<unknown, Watch>();
 export const listeners: Callback[] = [];

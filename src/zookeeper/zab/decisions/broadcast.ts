@@ -59,8 +59,7 @@ export interface BroadcastDecisions {
   readonly reconfiguresAfterStepDown: boolean;
   /**
    * Whether the new voters alone commit that proposal, instead of the leader stepping down. They may not know yet that
-   * they're voters, and then follow a leader that lacks it. No ZooKeeper release does this, but runs that Zablab saved
-   * before 0.10 do.
+   * they're voters, and then follow a leader that lacks it. No ZooKeeper release does this.
    */
   readonly commitsWithoutOldQuorum: boolean;
   /**
