@@ -3,10 +3,12 @@
  * it do not exist here, so each server gets a local port.
  */
 
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { SID_MAX } from '../ensemble/spec.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseQuorumGroups } from '../scenario/settings/quorum-groups.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
+import { decodeLeniently } from '../scenario/share/decode-text.ts';
 import { findStartupError, formatStartupError, type StartupError } from '../zoocfg/zoo-cfg-errors.ts';
 import { parseSettings, readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
 import { findWeightsWithoutServer, NO_CLIENT_PORT_WARNING } from '../zoocfg/zoo-cfg-warnings.ts';
@@ -53,7 +55,10 @@ export function readZooCfg(
   readFile: (name: string) => string | null,
   preset: string | null = null,
 ): ZooCfg {
-  const settings = parseSettings(stripUtf16Encoding(text), file);
+  const bytes = Buffer.from(text, 'latin1');
+  const decoded = decodeLeniently(bytes);
+  // Java would find no valid key in UTF-16, but Zablab accepts it, and lists that among the differences.
+  const settings = parseSettings(getBOMEncoding(bytes)?.startsWith('utf-16') === true ? decoded : text, file);
   const dynamic = settings.find(({ key }) => key === 'dynamicConfigFile');
   const members = dynamic === undefined ? settings : dynamicMembers(dynamic, settings, readFile);
   const servers = parseServerLines(members);
@@ -81,7 +86,7 @@ export function readZooCfg(
     server: {
       quorumConfig: formatQuorumConfig(servers, groups),
       serverLines: linesOf(servers).join('\n'),
-      initialConfig: withoutPasswords(Buffer.from(stripUtf16Encoding(text), 'latin1').toString()),
+      initialConfig: withoutPasswords(decoded),
       ...read.server,
     },
     scenario: buildScenarioJson(file, servers),
@@ -101,11 +106,6 @@ export function readZooCfg(
 
 function refusedText(refusal: StartupError | null, file: string): string[] {
   return refusal === null ? [] : [`${file}: a real server refuses this file: ${formatStartupError(refusal)}`];
-}
-
-/** Converts UTF-16 to plain text. Java would find no valid key in such a file, but Zablab accepts it. */
-function stripUtf16Encoding(text: string): string {
-  return /^(\xff\xfe|\xfe\xff)/.test(text) ? text.slice(2).replaceAll('\0', '') : text;
 }
 
 /**

@@ -7,6 +7,7 @@ import { joinWithAnd, pluralize } from '../base/english.ts';
 import { describeAssumedReleases } from '../mutations/releases.ts';
 import { InputError } from '../scenario/input-error.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
+import { decodeLeniently } from '../scenario/share/decode-text.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
@@ -48,7 +49,8 @@ const WRONG_KINDS: Readonly<Partial<Record<ConfigFileKind, string>>> = {
 /** Without a preset, the checks that all releases share apply. */
 export function checkConfigFile(file: ConfigFile, preset: string | null): ConfigCheck[] {
   const { name } = file;
-  const text = decodeText(file.text);
+  // A zoo.cfg in UTF-16 is still a zoo.cfg, although a real server can't read it.
+  const text = decodeLeniently(Uint8Array.from(file.text, (char) => char.charCodeAt(0)));
   const kind = configFileKind(name, text);
   if (kind === 'compose') return checkCompose(text, name, preset);
 
@@ -80,12 +82,6 @@ function checkDynamicFile({ name, text }: ConfigFile, preset: string | null): Co
   const verdict =
     'no errors found in this dynamic configuration file. Whether a server starts also depends on its zoo.cfg';
   return { name, outcome: 'partial', verdict, warnings: [] };
-}
-
-/** A zoo.cfg in UTF-16 is still a zoo.cfg, although a real server can't read it. */
-function decodeText(text: string): string {
-  const encoding = text.startsWith('\xff\xfe') ? 'utf-16le' : text.startsWith('\xfe\xff') ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(Uint8Array.from(text, (char) => char.charCodeAt(0))).replaceAll('\0', '');
 }
 
 function whyNoConfig(text: string, name: string): string | null {

@@ -35,6 +35,11 @@ test.for<[string, (text: string) => string | Uint8Array]>([
   ['color codes', (text) => text.replaceAll(/WARN|INFO/g, '\u001b[1;31m$&\u001b[0m')],
   ['CRLF and a byte order mark', (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`],
   ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ['big-endian UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
+  ['UTF-16 without a byte order mark', (text) => Buffer.from(text, 'utf16le')],
+  ['big-endian UTF-16 without a byte order mark', (text) => Buffer.from(text, 'utf16le').swap16()],
+  ['Latin-1', (text) => Buffer.from(text.replaceAll('QuorumPeer[', 'QuorumPeer-ü['), 'latin1')],
+  ['the zeros that a rotation leaves', (text) => '\0'.repeat(LINE_LENGTH_MAX) + text],
   ['gzip', (text) => gzipSync(text)],
   ['the zeros that a crash leaves', (text) => text.replaceAll('\n', '\0\0\n')],
   ['a Markdown fence and indentation', (text) => `\`\`\`\n${text.replaceAll(/^/gm, '    ')}\n\`\`\``],
@@ -92,13 +97,19 @@ test('a truncated gzip file is read as far as it goes, with a warning', () => {
 test('encodings and line endings are recognized when the bytes arrive one at a time', () => {
   const text = 'Grüße\r\nb\rc\n\nd';
   const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le');
-  for (const bytes of [Buffer.from(text), gzipSync(text), utf16, utf16.subarray(2), Buffer.from(utf16).swap16()]) {
+  for (const bytes of [Buffer.from(text), gzipSync(text), utf16, Buffer.from(utf16).swap16()]) {
     const lines: string[] = [];
     const reader = makeLogByteDecoder({ ...openLog(emptyLogs(), 'log'), push: (line) => void lines.push(line) });
     for (const byte of bytes) reader.push(Uint8Array.of(byte));
     reader.end();
     expect(lines).toEqual(['Grüße', 'b', 'c', '', 'd']);
   }
+});
+
+test("NULs don't change the numbers of lines", () => {
+  const lines: string[] = [];
+  makeLineSplitter((line) => lines.push(line)).push(Buffer.from('a\r\nb\r\n', 'utf16le').toString());
+  expect(lines).toEqual(['a', 'b']);
 });
 
 test('an overlong line is truncated', () => {

@@ -4,6 +4,7 @@
  */
 import { isTraceFile } from '../../src/lab/trace/format.ts';
 import { configFileKind } from '../../src/zoocfg/file-kind.ts';
+import { readFileStart } from '../browser/file-start.ts';
 import type { DroppedItems } from '../site/drop.ts';
 import { SCRIPT_FILE } from '../../src/programs/files.ts';
 
@@ -25,18 +26,12 @@ async function isFromServer(file: File): Promise<boolean> {
   if (isTraceFile(file.name, '') || SCRIPT_FILE.test(file.name)) return false;
   if (SERVER_NAME.test(file.name) && !SCENARIO_NAME.test(file.name)) return true;
 
-  // Read errors are ignored here and reported when the file is opened. Removing NUL bytes lets the patterns match
-  // UTF-16 too.
-  const start = (
-    await file
-      .slice(0, 16_384)
-      .text()
-      .catch(() => '')
-  ).replaceAll('\0', '');
+  const start = await readFileStart(file, 16_384);
   if ((configFileKind(file.name, start) ?? 'yaml') !== 'yaml') return true;
   return (
     !SCENARIO_NAME.test(file.name) &&
-    TIME_OF_DAY.test(start) &&
+    // The reader of logs ignores NULs.
+    TIME_OF_DAY.test(start.replaceAll('\0', '')) &&
     !SCENARIO_KEY.test(start) &&
     !isTraceFile('', start.slice(0, 64))
   );

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { isTraceFile, TRACE_BYTES_MAX } from '../../lab/trace/format.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { decodeTextFile } from '../../scenario/share/decode-text.ts';
+import { decodeLeniently, decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { statOf } from './scenario-files.ts';
 import { readFileWithLimit } from './scenario-input.ts';
 
@@ -11,7 +11,7 @@ export function namesTrace(named: string): boolean {
   try {
     return isTraceFile(
       named,
-      statOf(named)?.isFile() === true ? Buffer.from(readFileWithLimit(named)).toString('latin1', 0, 100) : '',
+      statOf(named)?.isFile() === true ? decodeLeniently(readFileWithLimit(named).subarray(0, 100)) : '',
     );
   } catch {
     // The next reader of the file says why it can't be read.

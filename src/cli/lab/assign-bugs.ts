@@ -4,7 +4,7 @@
  */
 
 import { createHmac } from 'node:crypto';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { joinFirstFew } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
@@ -12,7 +12,7 @@ import { LAB_BUGS, type KnownBug } from '../../lab/bugs.ts';
 import { BUG_FINDING_LAB, readScriptLines } from '../../lab/find-lab.ts';
 import { sealBug } from '../../lab/sealed-bug.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { readUserText } from '../io/read-text.ts';
+import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 
@@ -69,7 +69,7 @@ export function readTeacherBugs(folder: string, terminal: Terminal): KnownBug[] 
 
 function textOf(file: string): string {
   try {
-    return readUserText(file);
+    return decodeLeniently(readFileSync(file));
   } catch {
     throw new InputError(
       wholeFileLocation(file),

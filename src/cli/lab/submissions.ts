@@ -7,7 +7,7 @@ import { basename, dirname, extname, join, relative, resolve, sep } from 'node:p
 import { isLabSource } from '../../lab/application/files.ts';
 import type { LoadedLab } from '../../lab/directory/load.ts';
 import { acceptedFileNames, isApplicationLab, isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
-import { decodeTextFile } from '../../scenario/share/decode-text.ts';
+import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 import { classifyEntry, isFromCourseSystem, mayBeClass, type LayoutEntry, type LayoutFile } from './class-layout.ts';
 import { openEntry, type TreeEntry } from './entries.ts';
 import type { GradingReportJson } from './json.ts';
@@ -273,7 +273,7 @@ function identifyLab(entry: TreeEntry, { labs, needsExports }: Search, name = en
   const lab = labFor(name, labs);
   if (lab === undefined || !needsExports || !isApplicationLab(lab)) return lab;
   const bytes = entry.read();
-  return typeof bytes === 'string' || lab.requiredExports.every((each) => decodeSource(bytes).includes(each))
+  return typeof bytes === 'string' || lab.requiredExports.every((each) => decodeLeniently(bytes).includes(each))
     ? lab
     : undefined;
 }
@@ -456,7 +456,8 @@ function chooseFiles(
       lab,
       student: best.student === all[0]?.student ? student : best.student,
       file: entry.path,
-      source: decodeSource(bytes),
+      // Letters that aren't UTF-8 are usually in comments, and shouldn't cost a grade.
+      source: decodeLeniently(bytes),
       ...sources,
     });
   }
@@ -518,7 +519,7 @@ function readHelpers(main: TreeEntry, entries: readonly TreeEntry[], lab: Lab): 
     const isHelper = entry !== main && dirname(entry.path) === dirname(main.path) && extname(entry.name) === extension;
     const isCopy = labFor(entry.name, [lab]) !== undefined || labFor(main.name, [lab]) === undefined;
     const bytes = isHelper && !isCopy ? entry.read() : '';
-    return typeof bytes === 'string' ? [] : [[entry, decodeSource(bytes)]];
+    return typeof bytes === 'string' ? [] : [[entry, decodeLeniently(bytes)]];
   });
 }
 
@@ -532,9 +533,4 @@ function helperNames({ name, path }: TreeEntry, all: readonly TreeEntry[]): stri
   const isShared = all.filter((each) => withoutCopySuffix(each.name) === original).length > 1;
   if (name === basename(path) || isShared) return [name];
   return /\.(py|ts|js)$/.test(name) ? [name, original] : [original];
-}
-
-/** Files that are not UTF-8 are decoded anyway: the affected letters are usually in comments. */
-function decodeSource(bytes: Uint8Array): string {
-  return decodeTextFile(bytes) ?? new TextDecoder().decode(bytes);
 }

@@ -1,6 +1,6 @@
 /** `zablab serve`: serves real ZooKeeper clients from an ensemble of simulated servers. */
 
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { escapeControlChars } from '../../base/text.ts';
@@ -15,11 +15,11 @@ import { isServing, startServing, type ServedEnsemble, type ServingOptions } fro
 import { buildEnsembleStatus } from '../../gateway/status.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
+import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parsePort } from '../io/port.ts';
-import { readUserText } from '../io/read-text.ts';
 import { reportError } from '../io/report-error.ts';
 import { parseRunOptions, type RunFlags } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -196,7 +196,7 @@ async function runScriptFile(
     if (text === null) {
       throw new InputError(
         { file: '--script', line: 0, column: 0 },
-        `can't read ${file}. Pass a YAML file with a list of script lines.`,
+        `can't read ${file}. Pass a YAML file in UTF-8 with a list of script lines.`,
       );
     }
 
@@ -252,7 +252,7 @@ function openStore(dir: string, { record }: ServeFlags, { head }: ServeConfig): 
 
 function textOrNull(path: string): string | null {
   try {
-    return readUserText(path);
+    return decodeTextFile(readFileSync(path));
   } catch {
     return null;
   }

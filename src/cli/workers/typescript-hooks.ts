@@ -3,13 +3,14 @@
  * file in a separate thread.
  */
 
+import { readFileSync } from 'node:fs';
 import type { LoadHook } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
-import { readUserText } from '../io/read-text.ts';
+import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 
 export const load: LoadHook = (url, context, next) => {
   const path = url.startsWith('file:') ? fileURLToPath(url) : null;
   if (path === null || !/\.m?ts$/.test(path)) return next(url, context);
-  return { format: 'module', source: stripTypes(readUserText(path), path), shortCircuit: true };
+  return { format: 'module', source: stripTypes(decodeLeniently(readFileSync(path)), path), shortCircuit: true };
 };

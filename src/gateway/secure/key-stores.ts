@@ -7,7 +7,8 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import jks from 'jks-js';
 import forge from 'node-forge';
 import { InputError } from '../../scenario/input-error.ts';
-import { readFileNamedBySetting, decodeTextFile } from './read-file.ts';
+import { decodeLeniently } from '../../scenario/share/decode-text.ts';
+import { readFileNamedBySetting, decodeCredentials } from './read-file.ts';
 import type { TlsPlan } from './tls-plan.ts';
 
 /** The server's key and certificate chain, and the certificates that it trusts, all as PEM. */
@@ -83,7 +84,7 @@ function openStore({ settings, readBeside }: TlsPlan, name: string, warn: (line:
   const password =
     secret === undefined || secret.value === ''
       ? (settings.get(`${name}.password`)?.value ?? '')
-      : decodeTextFile(readFileNamedBySetting(secret, secret.value, readBeside)).replace(/\r?\n$/, '');
+      : decodeCredentials(readFileNamedBySetting(secret, secret.value, readBeside), secret.value).replace(/\r?\n$/, '');
 
   const format = detectFormat(bytes);
   const declared =
@@ -101,7 +102,7 @@ function detectFormat(bytes: Buffer): 'JKS' | 'PKCS12' | 'PEM' | null {
   const start = bytes.toString('hex', 0, 8);
   if (start.startsWith('feedfeed')) return 'JKS';
   if (/^30(?:80|81..|82....|83......)020103/.test(start)) return 'PKCS12';
-  return decodeTextFile(bytes).includes('-----BEGIN ') ? 'PEM' : null;
+  return decodeLeniently(bytes).includes('-----BEGIN ') ? 'PEM' : null;
 }
 
 function readStoreContents(store: StoreFile): StoreContents {
@@ -137,7 +138,7 @@ function conversionHint({ path, bytes }: StoreFile): string {
 }
 
 function readPem({ bytes, password, needsKey, warn }: StoreFile): StoreContents {
-  const blocks = [...decodeTextFile(bytes).matchAll(/-----BEGIN ([A-Z0-9 ]+)-----[^]*?-----END \1-----/g)].map(
+  const blocks = [...decodeLeniently(bytes).matchAll(/-----BEGIN ([A-Z0-9 ]+)-----[^]*?-----END \1-----/g)].map(
     ([text, label = '']) => ({
       label,
       text: text.replace(/[ \t]*(?:\r\n?|\n)[ \t]*/g, '\n'),

@@ -3,10 +3,11 @@
 import { EOL, homedir, userInfo } from 'node:os';
 import { delimiter, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { parseJaas } from './jaas.ts';
-import { readFileNamedBySetting, decodeTextFile, type RelativeFileReader } from './read-file.ts';
+import { readFileNamedBySetting, decodeCredentials, type RelativeFileReader } from './read-file.ts';
 
 /**
  * Password of each user, or the reason why nobody can log in: the file offers only Kerberos, or FIPS mode rules out
@@ -33,8 +34,8 @@ export function readSaslLogins(source: SaslLoginSource, warn: (line: string) => 
   const { setting, section, superPassword } = source;
   const file = pathOf(setting.value);
   const bytes = readFileNamedBySetting(setting, file, source.readBeside);
-  const sections = parseJaas(decodeTextFile(bytes), file);
-  if (/^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))) {
+  const sections = parseJaas(decodeCredentials(bytes, file), file);
+  if (getBOMEncoding(bytes) !== null) {
     warn(
       `${file}: a real server misreads this file because it starts with a byte order mark. Save it as UTF-8 without one`,
     );

@@ -3,6 +3,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
+import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 
 /** Reads a file next to the zoo.cfg, with one character per byte. Returns null if it can't be read. */
 export type RelativeFileReader = (name: string) => string | null;
@@ -32,12 +33,12 @@ export function readFileNamedBySetting(
   throw new InputError(place, `can't read "${path}" because ${why}. Check ${key}.`);
 }
 
-/** Decodes UTF-8, UTF-16 with a byte order mark, or else Latin-1. The mark is removed. */
-export function decodeTextFile(bytes: Buffer): string {
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return bytes.toString('latin1');
-  }
+/** Throws InputError for invalid bytes, because replacing them would change a name or a password. */
+export function decodeCredentials(bytes: Uint8Array, file: string): string {
+  const text = decodeTextFile(bytes);
+  if (text !== null) return text;
+  throw new InputError(
+    { file, line: 0, column: 0 },
+    "this file isn't UTF-8 text. If it's in Latin-1 or another encoding, save it as UTF-8.",
+  );
 }

@@ -11,6 +11,5 @@ const START = new RegExp(String.raw`\{\s*"format":\s*"${TRACE_FORMAT}"`);
 
 /** Whether a file is meant to be a trace, based on its name or its first characters. */
 export function isTraceFile(name: string, start: string): boolean {
-  // Dropping zero bytes lets UTF-16 match too.
-  return name.toLowerCase().endsWith(TRACE_EXTENSION) || START.test(start.replaceAll('\0', ''));
+  return name.toLowerCase().endsWith(TRACE_EXTENSION) || START.test(start);
 }

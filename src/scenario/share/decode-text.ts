@@ -1,15 +1,22 @@
-/** Decodes a whole text file: UTF-8, or UTF-16 with a byte order mark. Returns null for bytes that are not text. */
+/** Decodes users' files: as UTF-16 if a byte order mark says so, and otherwise as UTF-8. The mark is removed. */
 
-const UTF_16 = [
-  { mark: [0xff, 0xfe], encoding: 'utf-16le' },
-  { mark: [0xfe, 0xff], encoding: 'utf-16be' },
-] as const;
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 
+/** Returns the decoder for a file that begins with `start`. */
+export function textDecoderFor(start: Uint8Array, options: { readonly fatal?: boolean } = {}) {
+  return new TextDecoder(getBOMEncoding(start) ?? 'utf-8', options);
+}
+
+/** Invalid bytes become U+FFFD, so use this only where they can't change a run's data, or on a part of a file. */
+export function decodeLeniently(bytes: Uint8Array): string {
+  return textDecoderFor(bytes).decode(bytes);
+}
+
+/** Returns null if the file has invalid bytes or a NUL, which no text has. */
 export function decodeTextFile(bytes: Uint8Array): string | null {
-  const marked = UTF_16.find(({ mark }) => mark.every((byte, i) => bytes[i] === byte));
-  if (marked === undefined && bytes.includes(0)) return null;
   try {
-    return new TextDecoder(marked?.encoding ?? 'utf-8', { fatal: true }).decode(bytes);
+    const text = textDecoderFor(bytes, { fatal: true }).decode(bytes);
+    return text.includes('\0') ? null : text;
   } catch {
     return null;
   }

@@ -1,6 +1,7 @@
-/** Turns the bytes of a log into lines: gzip or not, and UTF-8 or UTF-16 with or without a byte order mark. */
+/** Turns the bytes of a log, gzipped or not, into lines. */
 
 import { Gunzip } from 'fflate';
+import { textDecoderFor } from '../../scenario/share/decode-text.ts';
 import type { LogFileSummary } from '../log-reader.ts';
 import { makeLineSplitter } from '../read/lines.ts';
 
@@ -27,7 +28,7 @@ export function makeLogByteDecoder(log: Log): LogByteDecoder {
   let start = '';
   const text = afterPeeking((first) => {
     start = String.fromCharCode(...first.subarray(0, 300));
-    const decoder = new TextDecoder(detectEncoding(first));
+    const decoder = textDecoderFor(first);
     return { push: (bytes) => lines.push(decoder.decode(bytes, { stream: true })), end: lines.end };
   });
 
@@ -42,7 +43,8 @@ export function makeLogByteDecoder(log: Log): LogByteDecoder {
   };
 }
 
-const PEEK_BYTES = 4;
+/** Enough for a byte order mark, and for gzip's magic number. */
+const PEEK_BYTES = 3;
 
 /** Chooses a sink by the first bytes, which a pipe may deliver one at a time. */
 function afterPeeking(choose: (first: Uint8Array) => Sink): Sink {
@@ -61,11 +63,6 @@ function afterPeeking(choose: (first: Uint8Array) => Sink): Sink {
     },
     end: () => (sink ?? open()).end(),
   };
-}
-
-function detectEncoding([a, b, c, d]: Uint8Array): string {
-  if ((a === 0xff && b === 0xfe) || (b === 0 && d === 0 && a !== 0)) return 'utf-16le';
-  return (a === 0xfe && b === 0xff) || (a === 0 && c === 0 && b !== 0) ? 'utf-16be' : 'utf-8';
 }
 
 /** Decompresses this much at a time, which yields at most about 16 MB. */

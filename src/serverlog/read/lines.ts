@@ -13,7 +13,8 @@ export function makeLineSplitter(onLine: (line: string) => void): {
   let rest = '';
   return {
     push: (piece) => {
-      const parts = (rest + piece).split(/\r\n|\n|\r(?!$)/);
+      // A crash or a log rotation leaves runs of NULs, and UTF-16 without a byte order mark has one between CR and LF.
+      const parts = (rest + piece.replaceAll('\0', '')).split(/\r\n|\n|\r(?!$)/);
       rest = parts.pop() ?? '';
       if (rest.length > LINE_LENGTH_MAX && !rest.endsWith('\r')) rest = rest.slice(0, LINE_LENGTH_MAX);
       for (const part of parts) onLine(copyOf(part.slice(0, LINE_LENGTH_MAX)));

@@ -76,6 +76,11 @@ describe('JAAS files', () => {
     expect(withJaas(content).logins).toEqual(new Map([['alice', 'a b']]));
   });
 
+  test('a file in Latin-1 is refused, because its passwords would be misread', () => {
+    const content = Buffer.from(SECTION.replace('a b', 'é'), 'latin1');
+    expect(() => withJaas(content)).toThrow(/jaas\.conf: this file isn't UTF-8 text.*Latin-1/);
+  });
+
   test("values can use the JVM's own properties", () => {
     const { logins } = withJaas(`Server { ${MODULE} user_a="\${user.dir}\${/}x"; };`);
     expect(logins).toEqual(new Map([['a', `${process.cwd()}/x`]]));
@@ -190,6 +195,7 @@ describe('PEM stores', () => {
 
   test.for<[string, () => object]>([
     ['with CRLF and a byte order mark', () => keys(`\ufeff${server.key}${server.cert}`.replaceAll('\n', '\r\n'))],
+    ['with a comment in Latin-1', () => trust(Buffer.from(`# Müller\n${authority.cert}`, 'latin1'))],
     ['in UTF-16', () => trust(Buffer.from(`\ufeff${authority.cert}`, 'utf16le'))],
     [
       'with comments and indentation',
@@ -205,6 +211,12 @@ describe('PEM stores', () => {
   ])('a store %s works [TLS-07] [TLS-08]', async ([, config]) => {
     const { securePort, logged } = await start(config());
     expect([await idsOf(await session(securePort, { tls: alice })), logged]).toEqual([[`x509:${ALICE}`], []]);
+  });
+
+  test('a password file in Latin-1 is reported as such', async () => {
+    const password = savedAs('password', Buffer.from('changé', 'latin1'));
+    const { logged } = await start({ ...keys(encrypted), 'ssl.keyStore.passwordPath': password });
+    expect(logged.join('\n')).toMatch(/password: this file isn't UTF-8 text.*Latin-1/);
   });
 
   test('a bad store is reported at startup, and the plain port still serves [TLS-10]', async () => {

@@ -2,6 +2,7 @@
 import { isTraceFile, TRACE_BYTES_MAX } from '../../../src/lab/trace/format.ts';
 import { isRecordingFile } from '../../../src/simulation/recording-format.ts';
 import { decodeTextFile } from '../../../src/scenario/share/decode-text.ts';
+import { readFileStart } from '../../browser/file-start.ts';
 import { openExperiment, runsAsExperiment } from '../../run/open-experiment.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
@@ -34,7 +35,7 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   if (file === undefined) return scripts.length === 0 ? undefined : reportFileError(FILE_ERROR_TEXT.onlyPrograms);
   if (another !== undefined) return reportFileError(FILE_ERROR_TEXT.several);
 
-  const beginning = await readFileStart(file);
+  const beginning = await readFileStart(file, 64);
   const isTrace = isTraceFile(file.name, beginning);
   const max = isTrace ? TRACE_BYTES_MAX : isRecordingFile(beginning) ? SESSION_BYTES_MAX : BYTES_MAX;
   if (file.size > max) return reportFileError(FILE_ERROR_TEXT.tooBig(file.name, file.size, max));
@@ -81,13 +82,6 @@ async function addPrograms(text: string, name: string, scripts: readonly File[])
 }
 
 /** Start of the file; '' if it cannot be read. The error is then reported when the whole file is read. */
-function readFileStart(file: File): Promise<string> {
-  return file
-    .slice(0, 64)
-    .text()
-    .catch(() => '');
-}
-
 async function readFileText(file: File): Promise<string | null> {
   let bytes: ArrayBuffer;
   try {

@@ -8,6 +8,7 @@ import {
   parseMyid,
   type ScannedDirectory,
 } from '../../../src/datadir/server-directories.ts';
+import { decodeLeniently } from '../../../src/scenario/share/decode-text.ts';
 import { makeLogByteDecoder } from '../../../src/serverlog/decode/bytes.ts';
 import { emptyLogs, openLog, TooManyEventsError } from '../../../src/serverlog/log-reader.ts';
 import { buildIncidentReport as logReportOf } from '../../../src/serverlog/report.ts';
@@ -88,7 +89,7 @@ const CONFIG_BYTES_MAX = 4e6;
 
 function isConfig({ file }: DroppedFile): boolean {
   if (file.size > CONFIG_BYTES_MAX || file.name.includes('.dynamic')) return false;
-  return configFileKind(file.name, new TextDecoder().decode(readBytes(file, 0, 16_384)).replaceAll('\0', '')) !== null;
+  return configFileKind(file.name, decodeLeniently(readBytes(file, 0, 16_384))) !== null;
 }
 
 /** Checks the dropped configuration files. `used` in the result includes the files that they refer to. */
