@@ -148,10 +148,10 @@ test.for([
       (
         await zablab([
           'hunt',
-          '--mutate',
+          '--bug',
           'ZOOKEEPER-2845',
           '--no-shrink',
-          '--all',
+          '--keep-going',
           '--seeds',
           '1..10',
           '--jobs',

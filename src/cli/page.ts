@@ -25,7 +25,7 @@ export interface PageFlags extends RunFlags {
   /** The scenario or trace to open and follow. */
   readonly named?: string;
   readonly port?: string;
-  readonly export?: string;
+  readonly out?: string;
   readonly include?: string;
   readonly quiet?: boolean;
 }
@@ -44,7 +44,7 @@ const STORED_BY_PORT = `Browsers store work by port, so what you saved on the us
 const BUILT_PAGE_DIRECTORY = fileURLToPath(new URL('../web/', import.meta.url));
 
 export async function pageCommand(
-  { named, port, export: folder, include, quiet = false, ...flags }: PageFlags,
+  { named, port, out: folder, include, quiet = false, ...flags }: PageFlags,
   terminal: Terminal,
   built = BUILT_PAGE_DIRECTORY,
 ): Promise<ExitCode> {

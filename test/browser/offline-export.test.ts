@@ -1,4 +1,4 @@
-// Opens the folder that `zablab page --export` writes from disk, without a server. Such a page can load no modules and
+// Opens the folder that `zablab page --out` writes from disk, without a server. Such a page can load no modules and
 // no separate worker files.
 
 import { cpSync, readFileSync } from 'node:fs';

@@ -89,8 +89,8 @@ test('an invalid scenario exits with 2 and says where the error is and what was 
 /** Invalid command lines, without the leading `zablab`. `''` is an empty word. */
 const REFUSED = `
 run - --preset fixde
-run - --mutate nonne
-run - --mutate A1 --mutate A2
+run - --bug nonne
+run - --bug A1 --bug A2
 run - --until 5
 run - --mode fin
 run - --level stroy
@@ -121,13 +121,13 @@ hunt --seeds 9..2
 hunt --shard 3/2
 hunt --strategy ptc
 hunt --jobs 0
-hunt --mutate ZOOKEEPER-1
+hunt --bug ZOOKEEPER-1
 hunt --budget 60
-hunt --property I-LOS
-hunt --preset 3.6.2 --mutate ZOOKEEPER-4646
+hunt --invariant I-LOS
+hunt --preset 3.6.2 --bug ZOOKEEPER-4646
 hunt bugs/zookeeper-4646 --preset 3.6.2
-hunt --mutate ZOOKEEPER-4508
-hunt --mutate 4643
+hunt --bug ZOOKEEPER-4508
+hunt --bug 4643
 hunt --seeds 1..10 --shard 2/2
 hunt --out package.json
 hunt --junit /no/such/folder/junit.xml
@@ -140,11 +140,11 @@ bench simulator --markdown
 bench --cpu-limit 1s
 bench --runs 5
 bench all-bugs --runs 0
-serve --control 0 --port x
-serve --control 0 --preset newest
-serve --control 0 -Dzookeeper.sessionRequireClientSASLAuth=true
-serve --control 0 no-such.cfg
-serve --control 0 --record /no/such/folder/file
+serve --control-port 0 --port x
+serve --control-port 0 --preset newest
+serve --control-port 0 -Dzookeeper.sessionRequireClientSASLAuth=true
+serve --control-port 0 no-such.cfg
+serve --control-port 0 --record /no/such/folder/file
 fault --control http://127.0.0.1:1
 lab start vots
 lab start vote x --secret winter
@@ -152,7 +152,7 @@ lab start find x --bugs docs
 lab start find x --secret winter --bugs docs
 lab grade nowhere
 lab grade docs
-lab grade docs --seeds 0
+lab grade docs --runs 0
 `;
 
 test('an invalid command line exits with 2 and says what was found and what was expected', async () => {

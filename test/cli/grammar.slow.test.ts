@@ -1,90 +1,42 @@
 // Rules that hold for every command and flag.
 
-import { readFileSync } from 'node:fs';
 import type { Option } from 'commander';
 import { expect, test } from 'vitest';
-import { z } from 'zod';
-import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { ZablabCommand } from '../../src/cli/commands/zablab-command.ts';
+import { flagName } from '../../src/cli/io/run-options.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 
 const COMMANDS = allCommands();
 
-/** Returns the values that the words set, without running the command. */
-function valuesOf(name: string, words: readonly string[]): unknown {
-  const { command } = allCommands().find((each) => each.name === name) ?? expect.unreachable(name);
-  expect(command.parseOptions([...words]), `${name} ${words.join(' ')}`).toEqual({ operands: [], unknown: [] });
-  return command.opts();
-}
-
-const sampleFor = (flags: string): string[] =>
-  flags.includes('<') ? [flags.startsWith('--level') ? 'detail' : './a.ts'] : [];
-
 test.for([
-  ['0.3.0', 147],
-  ['0.4.0', 211],
-] as const)(
-  'every flag of %s is still accepted, with or without a value as before, and sets something',
-  ([version, count]) => {
-    const kept = z
-      .record(z.string(), z.array(z.string()))
-      .parse(JSON.parse(readFileSync(`test/kept/flags-${version}.json`, 'utf8')));
-    expect(Object.values(kept).flat()).toHaveLength(count);
-    for (const [name, released] of Object.entries(kept)) {
-      const defaults = valuesOf(name, []);
-      for (const flags of released) {
-        expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(
-          defaults,
-        );
-      }
-    }
-  },
-);
-
-test('an older spelling sets the same values as the flag that replaced it', () => {
-  const aliases = COMMANDS.flatMap(({ name, command }) =>
-    command.options.flatMap((option) => (option instanceof AliasOption ? [{ name, option }] : [])),
-  );
-  expect(aliases.length).toBeGreaterThan(20);
-  for (const { name, option } of aliases) {
-    const sample = sampleFor(option.flags);
-    expect(valuesOf(name, [option.long ?? '', ...sample])).toEqual(
-      valuesOf(name, [...option.preferred.split(' '), ...sample]),
-    );
-  }
+  ['run x', '--mutate'],
+  ['replay x', '--bug'],
+  ['hunt', '--all'],
+  ['serve', '--control'],
+  ['lab grade x', '--seeds'],
+])('%s refuses %s as unknown', async ([line = '', flag = '']) => {
+  expect(await zablab([...line.split(' '), flag])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`unknown option "${flag}"`),
+  });
 });
 
-test.for([
-  ['run', '--check', '--invariant'],
-  ['hunt', '--all', '--keep-going'],
-  ['releases', '--all', '--level detail'],
-  ['serve', '--control', '--control-port'],
-  ['confirm', '--no-control', '--no-baseline'],
-  ['lab grade', '--seeds', '--runs'],
-])('%s %s keeps its meaning, %s', ([name, flag, preferred]) => {
-  const { options = [] } = COMMANDS.find((each) => each.name === name)?.command ?? {};
-  expect(options.find(({ long }) => long === flag)).toMatchObject({ preferred, hidden: true });
+test("the help lists every flag, and each one's value is named after it", () => {
+  const options = COMMANDS.flatMap(({ command }) => command.options).filter(({ long }) => long !== undefined);
+  expect(options.filter(({ hidden }) => hidden)).toEqual([]);
+  expect(options.map((option) => flagName(option.attributeName()))).toEqual(
+    options.map(({ long }) => long?.replace(/^--no-/, '--')),
+  );
 });
 
 test('a flag has the same value and meaning in the help of every command', () => {
   // A note in parentheses may add a command's default. Each command saves its own kind of result with --out.
   const meaningOf = ({ long, flags, description }: Option): string =>
     long === '--out' ? (description.split(' ')[0] ?? '') : `${flags}: ${description.replace(/ \(.*\)$/, '')}`;
-  const listed = COMMANDS.flatMap(({ command }) => command.options.filter(({ hidden }) => !hidden));
+  const listed = COMMANDS.flatMap(({ command }) => command.options);
   const first = (option: Option): Option =>
     listed.find(({ long, short }) => (long ?? short) === (option.long ?? option.short)) ?? option;
   expect(listed.map(meaningOf)).toEqual(listed.map(first).map(meaningOf));
-});
-
-test('no help shows an older spelling', async () => {
-  for (const { name, command } of COMMANDS) {
-    const shown: readonly string[] = (await zablab([...name.split(' '), '--help'])).out.match(/--[\w-]+/g) ?? [];
-    expect(
-      command.options
-        .filter(({ hidden, long = '' }) => hidden && shown.includes(long))
-        .map(({ long }) => `${name} ${long}`),
-    ).toEqual([]);
-  }
 });
 
 test('every command reports an unknown flag, a missing value, and a missing argument in one style', async () => {
@@ -111,7 +63,7 @@ test('every command reports an unknown flag, a missing value, and a missing argu
 
 test('a value that a later one replaces is reported, for every option that takes one', () => {
   for (const { name, command } of COMMANDS) {
-    for (const option of command.options.filter(({ required, variadic, hidden }) => required && !variadic && !hidden)) {
+    for (const option of command.options.filter(({ required, variadic }) => required && !variadic)) {
       const flag = option.long ?? option.short ?? '';
       const fresh = allCommands().find((each) => each.name === name)?.command;
       if (!(fresh instanceof ZablabCommand)) expect.unreachable(name);

@@ -45,17 +45,17 @@ const LONG: Readonly<Record<string, readonly string[]>> = {
   replay: ['replay', at('expecting.yaml')],
   hunt: ['hunt', '--budget', '10h', '--jobs', '2'],
   shrink: ['shrink', at('expecting.yaml')],
-  explain: ['explain', ENDLESS, '--mutate', 'take-when-read'],
+  explain: ['explain', ENDLESS, '--bug', 'take-when-read'],
   'explain --against': ['explain', ENDLESS, '--against', '.'],
   explore: ['explore', 'models/one-write', '--crashes', '3', '--restarts', '3', '--waits', '30'],
   report: ['report', ENDLESS, '--out', at('report')],
   bench: ['bench'],
-  serve: ['serve', '--port', '0', '--control', '0', '--data', at('data')],
+  serve: ['serve', '--port', '0', '--control-port', '0', '--data', at('data')],
   logs: ['logs', '-'],
   'a bug file that never loads': ['run', ENDLESS, '--bug', at('never-loads.mjs')],
   'an experiment with an endless rule': ['run', ENDLESS, '--seeds', '1..2', '--jobs', '1', '--bug', at('loop.mjs')],
-  'lab grade': ['lab', 'grade', at('vote'), '--seeds', '10000', '--limit', '10h'],
-  'lab grade of a program': ['lab', 'grade', at('log'), '--limit', '10h'],
+  'lab grade': ['lab', 'grade', at('vote'), '--runs', '10000', '--budget', '10h'],
+  'lab grade of a program': ['lab', 'grade', at('log'), '--budget', '10h'],
 };
 
 /** Lists the processes that inherited this temporary directory. Only Linux can tell. */
@@ -145,12 +145,12 @@ test.for([
   ['hunt', '--budget', '10h', '--junit', NOWHERE],
   ['shrink', ENDLESS, '--out', NOWHERE],
   ['report', ENDLESS, '--out', NOWHERE],
-  ['serve', '--port', '0', '--control', '0', '--record', NOWHERE],
-  ['serve', '--port', '0', '--control', '0', '--data', NOWHERE],
-  ['page', '--export', NOWHERE],
+  ['serve', '--port', '0', '--control-port', '0', '--record', NOWHERE],
+  ['serve', '--port', '0', '--control-port', '0', '--data', NOWHERE],
+  ['page', '--out', NOWHERE],
   ['confirm', 'failures/leader-crash', '--real', 's1', '--record', NOWHERE],
   ['confirm', 'failures/leader-crash', '--real', 's1', '--out', NOWHERE],
-  ['lab', 'grade', at('vote'), '--seeds', '10000', '--csv', NOWHERE],
+  ['lab', 'grade', at('vote'), '--runs', '10000', '--csv', NOWHERE],
 ])('an unusable output path is refused before the work: %s %s %s', async (argv) => {
   expect(await zablab(argv)).toMatchObject({ code: 2, err: expect.stringContaining(NOWHERE) });
 });

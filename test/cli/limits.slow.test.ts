@@ -64,10 +64,10 @@ test("the limit on embedded files covers all of a scenario's servers together", 
   expect(peakMb).toBeLessThan(300);
 });
 
-test('--max-data sets that limit', async () => {
+test('--max-size sets that limit', async () => {
   const stdin = embedding(3, 1);
-  expect(await zablab(['run', '-', '--max-data', '2'], { stdin })).toMatchObject({ code: 2 });
-  expect(await zablab(['run', '-', '--max-data', '3'], { stdin })).toMatchObject({ code: 0 });
+  expect(await zablab(['run', '-', '--max-size', '2'], { stdin })).toMatchObject({ code: 2 });
+  expect(await zablab(['run', '-', '--max-size', '3'], { stdin })).toMatchObject({ code: 0 });
 });
 
 // CI tries one command that makes a single run, and one that hunts.

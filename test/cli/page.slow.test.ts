@@ -28,7 +28,7 @@ test('page serves on localhost only, until Ctrl-C', async () => {
   await expect(fetch(url)).rejects.toThrow('fetch failed');
 });
 
-test('page --export writes the site for a static host', async () => {
+test('page --out writes the site for a static host', async () => {
   const printed = { out: '', err: '' };
   const folder = join(newFolder(), 'public');
   expect(await pageCommand({ export: folder }, memoryTerminal(printed), aPage())).toBe(0);

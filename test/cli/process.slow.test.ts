@@ -41,9 +41,9 @@ test('bad input exits with 2 and is reported on stderr', () => {
 });
 
 test('a command with a progress line also exits on bad input', async () => {
-  const { status, stderr } = zablab('', 'confirm', 'bugs/zookeeper-4643', '--real', 's1', '--keep', '.');
+  const { status, stderr } = zablab('', 'confirm', 'bugs/zookeeper-4643', '--real', 's1', '--out', '.');
   expect(status).toBe(2);
-  await expectTexts('cli/confirm-keep.txt', { 'confirm --keep .': stderr });
+  await expectTexts('cli/confirm-keep.txt', { 'confirm --out .': stderr });
 });
 
 test('Ctrl-C stops a run with partial results and exit code 130', async () => {
@@ -62,7 +62,7 @@ test('Ctrl-C stops a run with partial results and exit code 130', async () => {
 });
 
 test('Ctrl-C kills a command that cannot check for interrupts', async () => {
-  const child = startNode([launcher, 'explain', endless, '--mutate', 'take-when-read']);
+  const child = startNode([launcher, 'explain', endless, '--bug', 'take-when-read']);
   // It prints nothing before its answer. On a slow machine the signal may come during startup, which ends it too.
   setTimeout(() => child.kill('SIGINT'), 2000);
   const [status, signal] = await once(child, 'close');

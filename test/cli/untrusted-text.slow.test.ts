@@ -127,7 +127,7 @@ describe('control characters in untrusted text are escaped', () => {
     let interrupt: () => void = () => undefined;
     const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
     const served = runInTerminal(
-      ['serve', file, '--port', '0', '--control', '0'],
+      ['serve', file, '--port', '0', '--control-port', '0'],
       memoryTerminal(printed, { interrupt: interrupted }),
     );
 

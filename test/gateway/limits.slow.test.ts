@@ -66,7 +66,7 @@ test('zablab serve warns and then exits before it runs out of memory', async () 
     'serve',
     '--port',
     '0',
-    '--control',
+    '--control-port',
     '0',
   );
 
@@ -81,7 +81,7 @@ test(
   'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
   { tags: ['full'] },
   async () => {
-    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
+    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control-port', '0', '--data', newFolder()];
     const { acknowledged, err } = await outgrow(...argv);
     expect(err).toMatch(END);
     const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -106,7 +106,7 @@ test('serve --data refuses a directory whose logs fit in memory until the server
     'serve',
     '--port',
     '0',
-    '--control',
+    '--control-port',
     '0',
     '--fast-start',
     '--data',

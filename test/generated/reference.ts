@@ -1,7 +1,6 @@
 // The reference pages that come from the command's help and lists.
 
 import { compareText } from '../../src/base/text.ts';
-import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { listJson } from '../../src/cli/list/list-json.ts';
 import { PROPERTIES } from '../../src/properties/catalog.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
@@ -148,14 +147,6 @@ function commandText({ name, summary, rows }: CommandHelp, shared: ReadonlyMap<s
   return parts.join('\n');
 }
 
-function olderSpellings(): Row[] {
-  return allCommands().flatMap(({ name, command }) =>
-    command.options.flatMap((option) =>
-      option instanceof AliasOption ? [[code(name), code(option.long ?? ''), code(option.preferred)]] : [],
-    ),
-  );
-}
-
 interface SettingSchema {
   readonly description?: string;
 }
@@ -181,7 +172,6 @@ export async function commandsPage(): Promise<string> {
     `# Commands and reference\n\nThis page lists every command and option. For examples, run \`npx zablab COMMAND --help\`. The rest of the reference has pages of its own:\n\n${OTHER_PAGES}`,
     `## Shared options\n\nA command's \`scenario\` argument can be ${SCENARIO_SOURCES}.\n\nEvery command takes \`--quiet\`, which prints only the answer. All but \`page\`, \`serve\`, and \`work\` take [\`--json\`](json.md). Where a command has \`--level\`, that sets how much it prints. Several commands also share these options:\n\n${optionsTable([...shared])}`,
     ...commands.map((command) => commandText(command, shared)),
-    `## Older spellings\n\nThese flags still work, although the help doesn't list them.\n\n${table(['Commands', 'Flag', 'Same as'], mergeRows(olderSpellings()))}`,
     `## Exit codes\n\n${table(['Code', 'Meaning'], rowsOf(await helpOf('run'), 'Exit codes'))}\nA command's \`--help\` says what code 1 means for that command.\n`,
   ].join('\n');
 }

@@ -140,7 +140,7 @@ test('lab folders and a grade folder from the last release still work', async ()
     'lab',
     'grade',
     'test/kept/lab/class',
-    '--seeds',
+    '--runs',
     '3',
     '--secret',
     'winter',

@@ -29,7 +29,7 @@ test('grading a class writes a report per student and a table, and reuses existi
     'lab',
     'grade',
     folder,
-    '--seeds',
+    '--runs',
     '1',
     '--jobs',
     '1',
@@ -94,7 +94,7 @@ test('grading finds files that browsers, editors, and course systems have rename
     'lab',
     'grade',
     folder,
-    '--seeds',
+    '--runs',
     '1',
     '--jobs',
     '1',
@@ -151,7 +151,7 @@ test.for(STARTED_LABS)('lab $number begins with a program that runs and fails it
     'lab',
     'grade',
     folder,
-    '--seeds',
+    '--runs',
     '1',
     '--jobs',
     '1',
@@ -197,7 +197,7 @@ test('a submission that hangs times out ungraded, and the others are still grade
   handIn(folder, 'ann', 'vote', solutionOf('vote'));
   const hang = "return [].concat(new Array(4294967295)).join('').length === 0;";
   handIn(folder, 'ben', 'vote', solutionOf('vote', [['return candidate.leader > mine.leader;', hang]]));
-  const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--seeds', '2', '--jobs', '2', '--json'];
+  const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--runs', '2', '--jobs', '2', '--json'];
   const { status, stdout } = runNode(argv);
   const { submissions, notJudged } = gradingReportJson.parse(JSON.parse(stdout));
   expect(status).toBe(1);

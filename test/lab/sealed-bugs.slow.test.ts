@@ -79,7 +79,7 @@ test("a hunt that finds nothing doesn't name the rule", async () => {
     HARMLESS,
     '--seeds',
     '1..1',
-    '--property',
+    '--invariant',
     'I-EPH',
     '--jobs',
     '1',

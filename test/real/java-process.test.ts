@@ -36,7 +36,7 @@ test.for([
     folder,
     '--port',
     '0',
-    '--control',
+    '--control-port',
     '0',
   ];
 

@@ -5,7 +5,7 @@ test('a hunt finds a counterexample for an injected bug', async () => {
   // Seed 11 is the first to find it.
   const { code, out } = await zablab([
     'hunt',
-    '--mutate',
+    '--bug',
     'ZOOKEEPER-2845',
     '--seeds',
     '11..200',

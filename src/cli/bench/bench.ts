@@ -64,8 +64,6 @@ const BENCH_PARTS = [
   'all-bugs',
   'releases',
 ] as const;
-/** Older names that still work. */
-const RENAMED_PARTS: ReadonlyMap<string, BenchPart> = new Map([['museum', 'all-bugs']]);
 type BenchPart = (typeof BENCH_PARTS)[number];
 
 interface BenchStep {
@@ -169,7 +167,7 @@ export async function benchCommand(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const part =
-    named === undefined ? undefined : parseChoice(RENAMED_PARTS.get(named) ?? named, BENCH_PARTS, 'bench', 'part');
+    named === undefined ? undefined : parseChoice(named, BENCH_PARTS, 'bench', 'part');
   checkFlags(part, flags);
   const isQuick = flags.quick === true;
   const real = isQuick ? null : findZooKeeper();

@@ -26,7 +26,7 @@ export function addPage(program: ZablabCommand, terminal: Terminal, finish: Exit
     .option('--until <time>', 'stop at this virtual time, such as 1.5s or 2min')
     .addOption(sharedOption('--mode'))
     .addOption(sharedOption('--port', 'default: 4173'))
-    .addOption(outOption('<dir>', 'the web UI as static files instead of serving it', ['--export']))
+    .addOption(outOption('<dir>', 'the web UI as static files instead of serving it'))
     .option('--include <dir>', 'add the course.yaml, lessons, scenarios, and labs in this directory')
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.page)

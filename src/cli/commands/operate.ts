@@ -6,7 +6,6 @@ import type { Terminal } from '../io/terminal.ts';
 import type { InspectFlags } from '../operate/inspect.ts';
 import type { LogsFlags } from '../operate/logs.ts';
 import { HELP_EXAMPLES } from './examples.ts';
-import { detailAlias } from './option-aliases.ts';
 import { outOption, sharedOption } from './shared-options.ts';
 import type { ZablabCommand } from './zablab-command.ts';
 
@@ -19,7 +18,7 @@ export function addInspect(program: ZablabCommand, terminal: Terminal, finish: E
       "each server's dataDir and dataLogDir, a parent of several, or a single log.* or snapshot.* file (never modified)",
     )
     .addOption(sharedOption('--preset', 'default: inferred from the file formats'))
-    .addOption(outOption('<file>', 'a self-contained scenario that starts from these directories', ['--save']))
+    .addOption(outOption('<file>', 'a self-contained scenario that starts from these directories'))
     .option('--without-data', 'with --out: replace znode values with placeholders of the same length')
     .addOption(sharedOption('--max-size', 'default: about a tenth of the heap limit'))
     .addOption(sharedOption('--level', 'detail lists every file'))
@@ -54,7 +53,6 @@ export function addReleases(program: ZablabCommand, terminal: Terminal, finish: 
     .description("show each release's known bugs, the evidence for them, and what an upgrade changes")
     .argument('[release...]', 'such as 3.8.0, 3.9.4, or master (default: a summary)')
     .addOption(sharedOption('--level', "detail adds every release, or each bug's title, evidence, and fix"))
-    .addOption(detailAlias('--all'))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.releases)

@@ -17,13 +17,10 @@ export function addRun(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--set', 'repeatable; commas separate several values'))
     .addOption(sharedOption('--program'))
     .addOption(sharedOption('--preset', "commas separate several; default: the scenario's, or fixed"))
-    .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128', ['--max-data']))
+    .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128'))
     .addOption(sharedOption('--bug'))
     .addOption(
-      sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none", [
-        '--check',
-        '--property',
-      ]),
+      sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none"),
     )
     .option('--until <time>', 'stop at this virtual time, such as 1.5s or 2min')
     .addOption(sharedOption('--mode'))

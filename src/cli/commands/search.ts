@@ -6,7 +6,6 @@ import type { ExitCallback } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { WorkFlags } from '../queue/worker.ts';
 import { HELP_EXAMPLES } from './examples.ts';
-import { detailAlias, OptionWithAliases } from './option-aliases.ts';
 import { outOption, SCENARIO_HELP, sharedOption } from './shared-options.ts';
 import type { ZablabCommand } from './zablab-command.ts';
 
@@ -38,11 +37,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--seed', 'a number'))
     .addOption(sharedOption('--seeds', 'default: as many as fit in the budget'))
     .addOption(sharedOption('--budget', 'not counting minimization; default: 60s, or none if you choose the seeds'))
-    .addOption(
-      new OptionWithAliases('--keep-going', 'after each counterexample, disable that bug and keep searching', [
-        '--all',
-      ]),
-    )
+    .option('--keep-going', 'after each counterexample, disable that bug and keep searching')
     .option('--no-shrink', "don't minimize counterexamples")
     .option('--resume', 'resume the hunt saved in the --out directory')
     .optionsGroup('Several cores or machines:')
@@ -58,7 +53,6 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
       'list the settings, requests, messages, and faults that no run tested (takes about twice as long)',
     )
     .addOption(sharedOption('--level', 'detail adds statistics, such as the faults injected'))
-    .addOption(detailAlias('--verbose'))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .helpOption('-h, --help', 'show this help')

@@ -7,7 +7,6 @@ import type { FaultFlags } from '../serve/fault.ts';
 import type { ConfigCheckFlags } from '../serve/serve-check.ts';
 import type { ServeFlags } from '../serve/serve.ts';
 import { HELP_EXAMPLES } from './examples.ts';
-import { OptionWithAliases } from './option-aliases.ts';
 import { outOption, SCENARIO_HELP, sharedOption } from './shared-options.ts';
 import type { ZablabCommand } from './zablab-command.ts';
 
@@ -23,15 +22,11 @@ export function addConfirm(program: ZablabCommand, terminal: Terminal, finish: E
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--record'))
     .addOption(
-      outOption('<dir>', 'the configuration, data, and log of the real server in this new directory', ['--keep']),
+      outOption('<dir>', 'the configuration, data, and log of the real server in this new directory'),
     )
-    .addOption(
-      new OptionWithAliases(
+    .option(
         '--no-baseline',
-        'skip the second real run, which shows that the failure depends on the schedule',
-        ['--no-control'],
-      ),
-    )
+        'skip the second real run, which shows that the failure depends on the schedule')
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.confirm)
@@ -57,13 +52,9 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
       'give an application its own client ports, so faults and conditions can name it (repeatable)',
       collect,
     )
-    .addOption(
-      new OptionWithAliases(
+    .option(
         '--control-port <port>',
-        'port of the control API, which `zablab fault` uses (default: 8180, or a free port if that is taken)',
-        ['--control'],
-      ),
-    )
+        'port of the control API, which `zablab fault` uses (default: 8180, or a free port if that is taken)')
     .option('--admin <port>', "the first server's AdminServer port (the others count up from it), or 0 for free ports")
     .option(
       '--allow-host <name>',

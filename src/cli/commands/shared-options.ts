@@ -1,7 +1,7 @@
 /** The grammar that the commands share. A flag that several commands have is defined here, so that it has one meaning. */
 
+import { Option } from 'commander';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
-import { OptionWithAliases } from './option-aliases.ts';
 
 interface SharedFlag {
   /** Placeholder of the value; empty for a switch. */
@@ -9,7 +9,6 @@ interface SharedFlag {
   readonly meaning: string;
   /** What the help adds to the meaning, unless a command has its own note. */
   readonly note?: string;
-  readonly aliases?: readonly string[];
   parse?(this: void, value: string, earlier: unknown): unknown;
 }
 
@@ -38,14 +37,12 @@ const SHARED_FLAGS = {
     value: '<id|file>',
     meaning: "enable a bug instead of the scenario's: an ID from `zablab list bugs`, your own file, or none",
     note: 'repeatable',
-    aliases: ['--mutate'],
     parse: collectList,
   },
   '--bug-file': {
     value: '<file>',
     meaning: 'load the code of your own bug, such as ./mine.ts',
     note: 'needed if the scenario uses one',
-    aliases: ['--mutate', '--bug'],
     parse: collectBugFiles,
   },
   '--against': { value: '<dir>', meaning: 'compare with another Zablab checkout' },
@@ -53,7 +50,6 @@ const SHARED_FLAGS = {
   '--invariant': {
     value: '<name>',
     meaning: 'check this invariant, such as sync-reads or I-SYNC',
-    aliases: ['--property'],
     parse: collectList,
   },
   '--mode': {
@@ -94,25 +90,23 @@ const SHARED_FLAGS = {
 
 export const SCENARIO_HELP = "a file, a name from `zablab list scenarios`, a bug's ID, a web UI link, or - for stdin";
 
-/** `note` says what is particular to one command, such as its default. `aliases` replaces the flag's older spellings. */
+/** `note` says what is particular to one command, such as its default. */
 export function sharedOption(
   flag: keyof typeof SHARED_FLAGS,
   note?: string,
-  aliases?: readonly string[],
-): OptionWithAliases {
+): Option {
   const shared: SharedFlag = SHARED_FLAGS[flag];
   const added = note ?? shared.note;
-  const option = new OptionWithAliases(
+  const option = new Option(
     `${flag} ${shared.value}`.trim(),
     added === undefined ? shared.meaning : `${shared.meaning} (${added})`,
-    aliases ?? shared.aliases ?? [],
   );
   return shared.parse === undefined ? option : option.argParser<unknown>(shared.parse);
 }
 
 /** `--out` always saves the command's result, and `what` says what that is. */
-export function outOption(value: '<file>' | '<dir>', what: string, aliases: readonly string[] = []): OptionWithAliases {
-  return new OptionWithAliases(`--out ${value}`, `save ${what}`, aliases);
+export function outOption(value: '<file>' | '<dir>', what: string): Option {
+  return new Option(`--out ${value}`, `save ${what}`);
 }
 
 /** Whether the name is that of a JavaScript or TypeScript module with the user's own bug. */

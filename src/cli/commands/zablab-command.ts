@@ -1,8 +1,7 @@
-/** Adapts Commander: options bring their aliases, and a mistake on the command line reads like every other input error. */
+/** Adapts Commander, so that a mistake on the command line reads like every other input error. */
 
 import { Command, type ErrorOptions, type Option } from 'commander';
 import { InputError, nearestName, unknownNameMessage } from '../../scenario/input-error.ts';
-import { AliasOption, OptionWithAliases } from './option-aliases.ts';
 
 /** What other tools call the command that makes a starter file. */
 const STARTER_COMMANDS = new Set(['init', 'new', 'create', 'generate', 'scaffold', 'template', 'example']);
@@ -18,19 +17,15 @@ export class ZablabCommand extends Command {
 
   override addOption(option: Option): this {
     super.addOption(option);
-    const aliases = option instanceof OptionWithAliases ? option.aliasOptions() : [];
-    for (const alias of aliases) super.addOption(alias);
     if (!option.required || option.variadic) return this;
 
     const values = new Set<string>();
     this.#values.set(option.long ?? option.short ?? '', values);
-    for (const spelling of [option, ...aliases]) {
-      this.on(`option:${spelling.name()}`, (value: string) => {
+      this.on(`option:${option.name()}`, (value: string) => {
         if (Array.isArray(this.getOptionValue(option.attributeName()))) return;
         values.delete(value);
         values.add(value);
       });
-    }
 
     return this;
   }
@@ -48,7 +43,7 @@ export class ZablabCommand extends Command {
   /** Returns the arguments and flags on the command line, other than these flags. */
   givenExcept(flags: readonly string[]): string[] {
     const given = this.options.filter(
-      (option) => !option.hidden && this.getOptionValueSource(option.attributeName()) === 'cli',
+      (option) => this.getOptionValueSource(option.attributeName()) === 'cli',
     );
     return [
       ...this.args,
@@ -109,18 +104,8 @@ export class ZablabCommand extends Command {
     const known = this.options.map((option) => option.long ?? option.flags);
     const completions = known.filter((name) => name.startsWith(flag));
     const meant = nearestName(flag, known) ?? (completions.length === 1 ? completions[0] : null);
-    const near = this.#findSiblingAlias(flag) ?? this.options[known.indexOf(meant ?? '')];
-    const guess =
-      near === undefined ? '.' : `: did you mean ${near instanceof AliasOption ? near.preferred : near.long}?`;
+    const guess = meant === null ? '.' : `: did you mean ${meant}?`;
     return `unknown option "${flag}"${guess} Run \`${`zablab ${this.#path()}`.trim()} --help\` to see the options.`;
-  }
-
-  /** Finds another command's older spelling of an option that this command has too, such as `--verbose`. */
-  #findSiblingAlias(flag: string): Option | undefined {
-    const options = (this.parent?.commands ?? []).flatMap((command) => command.options);
-    const isOwn = ({ preferred }: AliasOption): boolean =>
-      this.options.some(({ long }) => long === preferred.split(' ')[0]);
-    return options.find((option) => option.long === flag && option instanceof AliasOption && isOwn(option));
   }
 
   /** Returns the first example of this command that has the flag. */

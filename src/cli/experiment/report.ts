@@ -29,13 +29,13 @@ export type ReplayCommand = (run: RunKey) => string;
 const OCCURRENCES_MAX = 10;
 
 export function makeReplayCommand(experiment: Experiment, named: string, flags: ExperimentFlags): ReplayCommand {
-  const { mutate = [], check = [], until, mode, maxData } = flags;
+  const { bug = [], invariant = [], until, mode, maxSize } = flags;
   const given = [
-    ...mutate.map((id) => ['--bug', findMutation(id)?.file ?? id]),
-    ...check.map((id) => ['--invariant', id]),
+    ...bug.map((id) => ['--bug', findMutation(id)?.file ?? id]),
+    ...invariant.map((id) => ['--invariant', id]),
     ['--until', until],
     ['--mode', mode],
-    ['--max-size', maxData],
+    ['--max-size', maxSize],
   ].flatMap(([flag, value]) => (value === undefined ? [] : [`${flag} ${shellQuote(value)}`]));
   const options = formatOptionFlags(settingAt(experiment, 0).text);
   return ({ setting, seed }) => {

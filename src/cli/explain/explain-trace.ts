@@ -17,7 +17,7 @@ import { watchTraceCommand } from '../io/watch-command.ts';
 import { wrapLines } from '../io/wrap-lines.ts';
 import type { ExplainJson } from './explain-json.ts';
 
-const SCENARIO_FLAGS = ['seed', 'set', 'program', 'preset', 'mutate', 'against'] as const;
+const SCENARIO_FLAGS = ['seed', 'set', 'program', 'preset', 'bug', 'against'] as const;
 
 type TraceFlags = OutputFlags & Partial<Record<(typeof SCENARIO_FLAGS)[number], unknown>>;
 

@@ -57,7 +57,7 @@ import { explainTrace } from './explain-trace.ts';
 import { explainFailedLine, type FailedLineReport } from './failed-line.ts';
 import { explainViolationSteps } from './steps.ts';
 
-export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
+export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'bug'>, OutputFlags {
   readonly against?: string;
 }
 

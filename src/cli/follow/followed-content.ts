@@ -48,8 +48,8 @@ interface BugFile {
 /** The page waits for this search, so a later failure isn't found, and the run opens at its start. */
 const FAILURE_EVENTS_MAX = 1_000_000;
 
-export function listBugFiles({ mutate = [] }: RunFlags): BugFile[] {
-  return mutate.flatMap((id) => {
+export function listBugFiles({ bug = [] }: RunFlags): BugFile[] {
+  return bug.flatMap((id) => {
     const { slug = id, file = null } = findMutation(id) ?? {};
     return file === null ? [] : { name: slug, file };
   });
@@ -75,10 +75,10 @@ export async function withLatestInput<T>(
   read: (input: ScenarioInput, flags: RunFlags) => T,
 ): Promise<T> {
   const bugFiles = listBugFiles(request.flags);
-  const mutate = request.flags.mutate?.map((id) =>
+  const bug = request.flags.bug?.map((id) =>
     typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id,
   );
-  const flags = { ...request.flags, ...(mutate !== undefined && { mutate }) };
+  const flags = { ...request.flags, ...(bug !== undefined && { bug }) };
 
   const written = await readScenarioOrExperiment(request.named, terminal);
   const input = { ...written, text: withBugCode(written.text, bugFiles) };
@@ -134,11 +134,11 @@ const NO_MOMENT: Omit<RunLink, 'scenario' | 'choices'> = {
   engine: VERSION,
 };
 
-function listChoices({ seed, preset, mutate, mode }: RunFlags): LinkOverrides {
+function listChoices({ seed, preset, bug, mode }: RunFlags): LinkOverrides {
   return {
     ...(seed !== undefined && { seed }),
     ...(preset !== undefined && { preset }),
-    ...(mutate !== undefined && { mutate }),
+    ...(bug !== undefined && { mutate: bug }),
     ...(mode !== undefined && { mode }),
   };
 }
@@ -146,7 +146,7 @@ function listChoices({ seed, preset, mutate, mode }: RunFlags): LinkOverrides {
 /** An experiment's page has only a text, so the flags go into that. */
 function readExperiment(
   written: ScenarioInput,
-  { set = [], seed, preset, mutate, mode, check, until }: RunFlags,
+  { set = [], seed, preset, bug, mode, invariant, until }: RunFlags,
 ): FollowedContent {
   const { input, rest } = setOptions(written, set);
   const { variables } = readExperimentKeys(input);
@@ -166,9 +166,9 @@ function readExperiment(
   const keys = {
     seeds: seed && `${seed}..${seed}`,
     preset,
-    mutations: without(mutate),
+    mutations: without(bug),
     mode,
-    check: without(check),
+    check: without(invariant),
     until,
   };
 

@@ -325,7 +325,7 @@ function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntR
   const alone = {
     ...rest,
     ...(rest.named === undefined ? {} : { preset: 'fixed' }),
-    mutate: mutations.length === 0 ? ['none'] : mutations,
+    bug: mutations.length === 0 ? ['none'] : mutations,
   };
 
   return [

@@ -14,12 +14,12 @@ export interface HuntRequest extends HuntFlags {
 }
 
 /** Returns the command with its scenario and bugs, but without the options that say how to search. */
-export function huntCommandText({ named, set = [], preset, mutate = [] }: HuntRequest): string {
+export function huntCommandText({ named, set = [], preset, bug = [] }: HuntRequest): string {
   const words = [
     ...(named === undefined ? [] : [named]),
     ...set.flatMap((each) => ['--set', each]),
     ...(preset === undefined ? [] : ['--preset', preset]),
-    ...bugArguments(mutate),
+    ...bugArguments(bug),
   ];
   return ['zablab hunt', ...words.map(shellQuote)].join(' ');
 }

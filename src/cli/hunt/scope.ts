@@ -77,7 +77,7 @@ export function missAdviceLines(json: HuntJson, request: HuntRequest): string[] 
   if (!isMiss || !couldWalksHelp(json) || request.merge !== undefined) return [];
 
   const sizes = suggestOtherSizes(json, json.given?.['ensemble']);
-  const invariants = (request.property ?? []).map((id) => ` --invariant ${id}`).join('');
+  const invariants = (request.invariant ?? []).map((id) => ` --invariant ${id}`).join('');
   return [
     ...(sizes === null ? [] : [sizes]),
     'Walks aim a fault at each step of the protocol, so they find narrower races:',

@@ -115,10 +115,10 @@ export function listSweepTestCases(
   return [...(failed.length === 0 ? [passed] : failed), ...skipped];
 }
 
-function faultLines(fault: FaultFindings<FindingJson>, { mutate = [] }: HuntRequest): string[] {
+function faultLines(fault: FaultFindings<FindingJson>, { bug = [] }: HuntRequest): string[] {
   const { added, file, includesCode } = fault.first;
   const { before, after } = describeFault(fault);
-  const bugs = includesCode === true || customMutationFlags(mutate) === '' ? [] : bugArguments(mutate);
+  const bugs = includesCode === true || customMutationFlags(bug) === '' ? [] : bugArguments(bug);
   const command =
     file === null ? [] : [...carriedCodeLines(fault.first), `zablab page ${[file, ...bugs].map(shellQuote).join(' ')}`];
   return [...before, ...added.map((line) => `  - ${line}`), ...after, ...command].map((line) => `  ${line}`);

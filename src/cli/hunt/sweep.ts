@@ -39,7 +39,7 @@ import {
   type SweepJson,
 } from './sweep-report.ts';
 
-const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
+const RANDOM_HUNT_FLAGS = ['fromScript', 'invariant', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
 const SEEDS_MAX = 100_000;
 
 export async function sweepCommand(request: HuntRequest, terminal: Terminal): Promise<ExitCode> {
@@ -149,7 +149,7 @@ function listSeeds(request: HuntRequest): string[] {
 
 async function readSweptScenario(
   named: string,
-  { set = [], preset, mutate }: HuntRequest,
+  { set = [], preset, bug }: HuntRequest,
   terminal: Terminal,
 ): Promise<Scenario> {
   const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
@@ -159,7 +159,7 @@ async function readSweptScenario(
   }
 
   const chosen = parseRunOptions(
-    { ...(preset === undefined ? {} : { preset }), ...(mutate === undefined ? {} : { mutate }) },
+    { ...(preset === undefined ? {} : { preset }), ...(bug === undefined ? {} : { bug }) },
     link,
   );
 

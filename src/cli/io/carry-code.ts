@@ -33,7 +33,7 @@ export function carriedCodeLines({ includesCode }: Pick<CarriedCode, 'includesCo
   return [
     includesCode
       ? 'Your code is included in the counterexample.'
-      : "Your file is needed to replay the counterexample (--bug), because its code is too large or doesn't run the same in the sandbox.",
+      : "Your file is needed to replay the counterexample (--bug-file), because its code is too large or doesn't run the same in the sandbox.",
   ];
 }
 

@@ -19,7 +19,6 @@ const OUTPUT_FLAGS: Readonly<Record<string, string>> = {
   gradescope: '--gradescope',
   moodle: '--moodle',
   words: '--words',
-  save: '--out',
 };
 
 /** Throws InputError if one of the flags would write to one of the inputs. */

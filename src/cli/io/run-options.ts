@@ -27,42 +27,33 @@ export interface RunFlags {
   readonly set?: readonly string[];
   readonly program?: readonly string[];
   readonly preset?: string;
-  readonly mutate?: readonly string[];
+  readonly bug?: readonly string[];
   readonly until?: string;
   readonly mode?: string;
-  readonly check?: readonly string[];
-  readonly maxData?: string;
+  readonly invariant?: readonly string[];
+  readonly maxSize?: string;
 }
 
-/** The flags whose field is named after an older spelling. */
-const FLAG_NAMES: Readonly<Record<string, string>> = {
-  check: 'invariant',
-  property: 'invariant',
-  mutate: 'bug',
-  all: 'keep-going',
-  fromScript: 'from-script',
-};
-
-/** Returns the flag that sets a field, as the help spells it. */
+/** Returns the flag that sets a field, such as `--keep-going` for `keepGoing`. */
 export function flagName(field: string): string {
-  return `--${FLAG_NAMES[field] ?? field}`;
+  return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
 const MODES = ['fine', 'coarse'] as const;
 
 /** Combines the options with the settings of a link. The command line takes precedence. */
 export function parseRunOptions(flags: RunFlags, link: RunLink | null): RunOptions {
-  const { seed, preset, mutate, until, mode, check } = { ...link?.choices, ...flags };
-  const blame = (key: keyof RunFlags): string => (key in flags ? flagName(key) : `link, ${key}`);
+  const { seed, preset, mutate, bug = mutate, until, mode, invariant } = { ...link?.choices, ...flags };
+  const blame = (key: keyof RunFlags, field: string = key): string => (key in flags ? flagName(key) : `link, ${field}`);
   if (seed === '') throw inputError(blame('seed'), "can't be empty. Use any string or number, such as 7.");
   return {
     ...(seed === undefined ? {} : { seed }),
     ...(preset === undefined ? {} : { preset: parsePreset(preset, blame('preset')) }),
-    ...(mutate === undefined ? {} : { mutations: parseMutations(mutate, preset ?? 'fixed', blame('mutate')) }),
+    ...(bug === undefined ? {} : { mutations: parseMutations(bug, preset ?? 'fixed', blame('bug', 'mutate')) }),
     ...(until === undefined ? {} : { untilUs: parseTimeFlag(until, blame('until')) }),
-    ...(check === undefined ? {} : { check: parseInvariantIds(check, blame('check')) }),
+    ...(invariant === undefined ? {} : { check: parseInvariantIds(invariant, '--invariant') }),
     ...(mode === undefined ? {} : { mode: parseChoice(mode, MODES, blame('mode'), 'mode') }),
-    ...(flags.maxData === undefined ? {} : { dataMbMax: parseMegabytes(flags.maxData) }),
+    ...(flags.maxSize === undefined ? {} : { dataMbMax: parseMegabytes(flags.maxSize) }),
     ...(link === null ? {} : { entries: readClicks(link.clicks) }),
   };
 }
@@ -183,7 +174,7 @@ export function formatSetFlags(variables: readonly Variable[]): string[] {
 export function customMutationFlags(mutations: readonly string[]): string {
   return mutations
     .flatMap((id) => findMutation(id)?.file ?? [])
-    .map((file) => ` --bug ${shellQuote(file)}`)
+    .map((file) => ` --bug-file ${shellQuote(file)}`)
     .join('');
 }
 

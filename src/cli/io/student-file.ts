@@ -48,10 +48,10 @@ export async function applyStudentFile(input: ScenarioInput): Promise<ScenarioIn
 /** Prints nothing for a scenario that names no student's file, or if a flag chooses the code. */
 export function tellWhichCodeRuns(
   input: ScenarioInput,
-  flags: Pick<RunFlags, 'mutate' | 'program'>,
+  flags: Pick<RunFlags, 'bug' | 'program'>,
   terminal: Terminal,
 ): void {
-  const isOverridden = hasPrograms(input.text) ? flags.program !== undefined : flags.mutate !== undefined;
+  const isOverridden = hasPrograms(input.text) ? flags.program !== undefined : flags.bug !== undefined;
   const notice = isOverridden ? null : describeCode(input);
   if (notice === null || notice === latestNotices.get(terminal)) return;
 

@@ -12,9 +12,9 @@ const RUN_FLAGS = [
   'program',
   'seed',
   'preset',
-  'mutate',
+  'bug',
   'mode',
-  'check',
+  'invariant',
   'until',
 ] as const satisfies (keyof RunFlags)[];
 
@@ -25,8 +25,8 @@ const RUN_FLAGS = [
 export function watchCommand(named: string, scenario: Scenario, flags: RunFlags): string | null {
   if (named === '-' || isLink(named) || hasDataDirectory(scenario)) return null;
 
-  const mutate = flags.mutate?.map((id) => findMutation(id)?.file ?? id);
-  const given = { ...flags, mutate: [...new Set(mutate)] };
+  const bug = flags.bug?.map((id) => findMutation(id)?.file ?? id);
+  const given = { ...flags, bug: [...new Set(bug)] };
   const words = RUN_FLAGS.flatMap((key) =>
     [given[key] ?? []].flat().map((value) => `${flagName(key)} ${shellQuote(value)}`),
   );

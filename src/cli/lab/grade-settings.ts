@@ -20,10 +20,10 @@ export interface LabGradeFlags extends OutputFlags {
   readonly step?: string;
   readonly seed?: string;
   readonly secret?: string;
-  readonly seeds?: string;
+  readonly runs?: string;
   readonly jobs?: string;
   readonly queue?: string;
-  readonly limit?: string;
+  readonly budget?: string;
   readonly with?: string;
   readonly out?: string;
   readonly junit?: string;
@@ -74,8 +74,8 @@ export function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Se
   const own = flags.bugs === undefined ? [] : readTeacherBugs(flags.bugs, terminal);
   return {
     secret: secret ?? '',
-    seeds: flags.seeds === undefined ? DEFAULT_SEED_COUNT : parseWholeNumber(flags.seeds, '--runs', 100_000),
-    limitMs: flags.limit === undefined ? null : parseTimeLimit(flags.limit),
+    seeds: flags.runs === undefined ? DEFAULT_SEED_COUNT : parseWholeNumber(flags.runs, '--runs', 100_000),
+    limitMs: flags.budget === undefined ? null : parseTimeLimit(flags.budget),
     jobs: flags.jobs === undefined ? availableParallelism() : parseWholeNumber(flags.jobs, '--jobs', 256),
     queue: flags.queue ?? null,
     ...parseRerunSettings(flags, false),

@@ -46,17 +46,10 @@ const KIND_NAMES = {
   rules: 'rules',
   settings: 'settings',
 } as const;
-const KIND_ALIASES: Readonly<Record<string, ListKind>> = {
-  ...KIND_NAMES,
-  mutations: 'mutations',
-  properties: 'properties',
-  promises: 'properties',
-  faults: 'verbs',
-};
 
 function parseListKind(name: string): ListKind {
-  const known = Object.hasOwn(KIND_ALIASES, name) ? name : parseChoice(name, Object.keys(KIND_NAMES), 'list', 'list');
-  return KIND_ALIASES[known] ?? 'scenarios';
+  const known = Object.keys(KIND_NAMES) as (keyof typeof KIND_NAMES)[];
+  return KIND_NAMES[parseChoice(name === 'faults' ? 'verbs' : name, known, 'list', 'list')];
 }
 
 export function listCommand(kind: string | undefined, flags: ListFlags, terminal: Terminal): ExitCode {

@@ -22,7 +22,7 @@ import type { DataFileDescription } from '../../text/data-directories.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
-import { overwriteError } from '../io/overwrite.ts';
+import { assertNotInput, overwriteError } from '../io/overwrite.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parsePreset } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
@@ -33,23 +33,26 @@ import { progressBar } from './progress-bar.ts';
 
 export interface InspectFlags extends OutputFlags {
   readonly preset?: string;
-  readonly save?: string;
+  readonly out?: string;
   readonly withoutData?: boolean;
   readonly maxSize?: string;
 }
 
 export function inspectCommand(paths: readonly string[], flags: InspectFlags, terminal: Terminal): ExitCode {
   const hasValues = flags.withoutData !== true;
-  if (flags.save === undefined && !hasValues) {
+  if (flags.out === undefined && !hasValues) {
     throw inputError(
       '--without-data',
       'this option only applies to a saved scenario. Add --out, for example: --out incident.yaml --without-data',
     );
   }
 
-  if (flags.save !== undefined) assertWritableFile('--out', flags.save);
-  if (flags.save !== undefined && existsSync(flags.save) && isServerFile(basename(flags.save))) {
-    throw overwriteError('--out', flags.save);
+  if (flags.out !== undefined) {
+    assertNotInput('--out', flags.out, paths);
+    assertWritableFile('--out', flags.out);
+  }
+  if (flags.out !== undefined && existsSync(flags.out) && isServerFile(basename(flags.out))) {
+    throw overwriteError('--out', flags.out);
   }
 
   const preset = flags.preset === undefined ? undefined : parsePreset(flags.preset, '--preset');
@@ -62,7 +65,7 @@ export function inspectCommand(paths: readonly string[], flags: InspectFlags, te
     ...formatInspection(buildDirectoryReport(servers, next, history), isAbridged(flags, terminal), terminal),
   });
 
-  if (flags.save !== undefined) save(flags.save, scenarioFromDirectories(servers, next.preset, hasValues));
+  if (flags.out !== undefined) save(flags.out, scenarioFromDirectories(servers, next.preset, hasValues));
   return EXIT_CODE.ok;
 }
 

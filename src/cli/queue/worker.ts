@@ -39,7 +39,7 @@ import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 
 export interface WorkFlags {
   readonly jobs?: string;
-  readonly mutate?: readonly string[];
+  readonly bugFile?: readonly string[];
   readonly with?: string;
   readonly idle?: string;
   readonly quiet?: boolean;
@@ -57,7 +57,7 @@ const RETRY_MS = 500;
 const PROGRAM_REFUSED = `this worker doesn't run students' programs. To allow them, start it with${flagForRequirement(STUDENT_PROGRAMS_REQUIREMENT)}`;
 
 export async function workCommand(url: string, flags: WorkFlags, terminal: Terminal): Promise<ExitCode> {
-  if (flags.mutate !== undefined && flags.with !== undefined) {
+  if (flags.bugFile !== undefined && flags.with !== undefined) {
     throw new InputError(
       { file: '--with', line: 0, column: 0 },
       "can't be combined with --bug-file. It's only for grading lab 7, so start a separate worker for hunts.",

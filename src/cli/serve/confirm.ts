@@ -32,14 +32,14 @@ import { buildConfirmFilesJson, formatConfirmedFile, formatConfirmTable } from '
 import { keptBugDirectory, keptDirectory } from './kept-directories.ts';
 import { checkRealServerName, resolveClassPath, warnOfIgnoredJavaHome } from './real-flags.ts';
 
-export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
+export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'bug'> {
   readonly real?: string;
   readonly jar?: string;
   readonly record?: string;
-  readonly keep?: string;
+  readonly out?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
-  readonly control: boolean;
+  readonly baseline: boolean;
 }
 
 const AGREEING_OUTCOMES: readonly FileOutcome[] = ['confirmed', 'same', 'fixed'];
@@ -73,8 +73,8 @@ async function confirmWithServer(
     {
       ...run,
       findRelease: () => readRelease(classPath, terminal),
-      hasControls: flags.control,
-      keepIn: flags.keep ?? null,
+      hasControls: flags.baseline,
+      keepIn: flags.out ?? null,
     },
     '',
     terminal,
@@ -110,9 +110,9 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
       if (flags.quiet !== true) {
         log(`running ${isFallback ? `the bug's own scenario, ${name},` : 'it'} with a real ${real}`);
       }
-      const keepIn = flags.keep === undefined ? null : join(flags.keep, isFallback ? basename(name) : '');
+      const keepIn = flags.out === undefined ? null : join(flags.out, isFallback ? basename(name) : '');
       const run = { scenario: scenario.source, file: scenario.file, options, real, classPath, signal, log };
-      return confirmWithProgress({ ...run, findRelease, hasControls: flags.control, keepIn }, '', terminal);
+      return confirmWithProgress({ ...run, findRelease, hasControls: flags.baseline, keepIn }, '', terminal);
     },
   };
 
@@ -184,7 +184,7 @@ async function confirmDirectory(
     },
     run: (name, { scenario, options }, real, isFallback) => {
       const directory = isFallback ? keptBugDirectory(name, paths) : keptDirectory(relative(named, name), paths);
-      const keepIn = flags.keep === undefined ? null : join(flags.keep, directory);
+      const keepIn = flags.out === undefined ? null : join(flags.out, directory);
       const run = {
         scenario: scenario.source,
         file: scenario.file,

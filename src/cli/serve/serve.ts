@@ -26,12 +26,12 @@ import type { Terminal } from '../io/terminal.ts';
 import type { prepareRealServer } from './serve-real.ts';
 import { relativeFileReader, readConfigOrScenario } from './zoo-cfg-file.ts';
 
-export interface ServeFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
+export interface ServeFlags extends Pick<RunFlags, 'seed' | 'preset' | 'bug'> {
   readonly D?: readonly string[];
   readonly host?: string;
   readonly port?: string;
   readonly app?: readonly string[];
-  readonly control?: string;
+  readonly controlPort?: string;
   readonly admin?: string;
   readonly allowHost?: readonly string[];
   readonly record?: string;
@@ -110,7 +110,7 @@ async function serve(
   let leave: (() => Promise<void>) | undefined;
   try {
     leave = await realServer?.join(serving.gateway, log, fail);
-    controlPort = await openPort(ensemble, flags.control);
+    controlPort = await openPort(ensemble, flags.controlPort);
     const interrupted = Promise.race([
       terminal.untilInterrupted(),
       ...(flags.untilEof === true ? [untilStdinCloses()] : []),

@@ -25,17 +25,17 @@ test('explain --json prints the documented object', async () => {
 });
 
 test('explain reports identical runs and exits with 1 when the mutation is never reached', async () => {
-  const { code, out } = await zablab(['explain', 'failures/leader-crash', '--mutate', 'take-when-read']);
+  const { code, out } = await zablab(['explain', 'failures/leader-crash', '--bug', 'take-when-read']);
   expect(code).toBe(1);
   expect(out).toContain('identical');
 });
 
-test('explain applies a --mutate mutation to only one of the two runs', async () => {
+test('explain applies a --bug mutation to only one of the two runs', async () => {
   const inFile = await zablab(['explain', 'bugs/zookeeper-2845', '--json']);
-  const said = await zablab(['explain', 'bugs/zookeeper-2845', '--json', '--mutate', 'ZOOKEEPER-2845']);
+  const said = await zablab(['explain', 'bugs/zookeeper-2845', '--json', '--bug', 'ZOOKEEPER-2845']);
   expect(said).toEqual(inFile);
   const { difference } = explainJson.parse(
-    JSON.parse((await zablab(['explain', 'failures/leader-crash', '--json', '--mutate', 'ZOOKEEPER-4643'])).out),
+    JSON.parse((await zablab(['explain', 'failures/leader-crash', '--json', '--bug', 'ZOOKEEPER-4643'])).out),
   );
   expect([difference?.mutated.mutations, difference?.fixed.mutations]).toEqual([['ZOOKEEPER-4643'], []]);
 });
@@ -69,7 +69,7 @@ function defectiveBuild(): string {
   const launcher = pathToFileURL(resolve('src/cli/zablab.mjs')).href;
   writeFileSync(
     join(folder, 'src', 'cli', 'zablab.mjs'),
-    `process.argv.push('--mutate', 'ZOOKEEPER-4643');\nawait import('${launcher}');\n`,
+    `process.argv.push('--bug', 'ZOOKEEPER-4643');\nawait import('${launcher}');\n`,
   );
 
   return folder;

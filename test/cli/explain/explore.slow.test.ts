@@ -21,7 +21,7 @@ test('explore exits with 1 on a violation, prints the steps, and writes a file t
   const { code, out } = await zablab([
     'explore',
     'models/joining-follower',
-    '--mutate',
+    '--bug',
     'ZOOKEEPER-4394',
     '--out',
     file,
@@ -39,7 +39,7 @@ test('explore --json prints the documented object', async () => {
   const { code, out } = await zablab([
     'explore',
     'models/joining-follower',
-    '--mutate',
+    '--bug',
     'ZOOKEEPER-4394',
     '--json',
     '--order',

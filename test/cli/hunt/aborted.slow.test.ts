@@ -19,7 +19,7 @@ function huntWith(code: string, folder: string): string[] {
     const to = (vote, mine) => { if (vote.leader === 5) { ${code} } return order(vote, mine) > 0; };
     export default { id: 'mine', edits: [{ layer: 'zab', set: 'voteBeats', to }] };`,
   );
-  return ['hunt', '--mutate', file, '--strategy', 'episodes', '--out', join(folder, 'found')];
+  return ['hunt', '--bug', file, '--strategy', 'episodes', '--out', join(folder, 'found')];
 }
 
 const COMMAND = 'src/cli/zablab.mjs';

@@ -68,7 +68,7 @@ test('shrink and explore say in their JSON that the code is included', async () 
   const file = join(newFolder(), 'mine.mjs');
   writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
   const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
-  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
+  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug-file', file, '--json'], { stdin: violation.repro })).out);
   expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
 });
 

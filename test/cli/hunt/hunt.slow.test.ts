@@ -20,14 +20,14 @@ const SMALL = { stdin: 'name: Small\nensemble: { servers: 1 }\nclients: [alice]\
 const HUNT_SMALL = ['hunt', '-', '--strategy', 'episodes'] as const;
 
 /** The default hunt finds this bug at seed 11. */
-const EARLY_FIND = ['--mutate', 'ZOOKEEPER-2845', '--seeds', '11..32', '--no-shrink'] as const;
+const EARLY_FIND = ['--bug', 'ZOOKEEPER-2845', '--seeds', '11..32', '--no-shrink'] as const;
 
 test('hunt finds an injected bug, names the mutation, writes a shrunk file that replays, and exits with 1', async () => {
   const out = newFolder();
   const junit = join(out, 'junit.xml');
   const hunted = await zablab([
     'hunt',
-    '--mutate',
+    '--bug',
     'ZOOKEEPER-2845',
     '--strategy',
     'all',
@@ -130,7 +130,7 @@ test('shards run different seeds, and --merge counts each chunk once', async () 
 test('hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one', async () => {
   const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
   const hunt = (out: string, ...argv: string[]) =>
-    zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
+    zablab(['hunt', '--strategy', 'episodes', ...ALONE, '--out', out, ...argv], SMALL);
   await hunt(some, '-', '--seeds', '1..20');
   await hunt(more, '-', '--seeds', '1..24');
   await hunt(part, '-', '--seeds', '1..32', '--shard', '2/2');
@@ -168,7 +168,7 @@ test('hunt --merge reports the worst canary result and keeps unknown bugs separa
 
 test('hunt --merge names a second seed with the same unknown violation', async () => {
   const [one, two] = [newFolder(), newFolder()];
-  await zablab(['hunt', '--mutate', 'commit-with-minority', '--no-shrink', '--out', one, ...ALONE]);
+  await zablab(['hunt', '--bug', 'commit-with-minority', '--no-shrink', '--out', one, ...ALONE]);
   const json = huntJson.parse(JSON.parse(readFileSync(join(one, 'hunt.json'), 'utf8')));
   cpSync(one, two, { recursive: true });
   for (const [i, folder] of [one, two].entries()) {
@@ -188,7 +188,7 @@ test('hunt with a release preset continues until it finds the injected bug', asy
     'hunt',
     '--preset',
     '3.8.0',
-    '--mutate',
+    '--bug',
     'ack-before-fsync',
     '--no-shrink',
     '--json',
@@ -202,12 +202,12 @@ test('hunt with a release preset continues until it finds the injected bug', asy
   ]);
 });
 
-test('hunt prints its statistics only with --verbose, and is inconclusive if the ensemble never served', async () => {
+test('hunt prints its statistics only with --level detail, and is inconclusive if the ensemble never served', async () => {
   const folder = newFolder();
   const { out } = await zablab(['hunt', '--seeds', '1..2', '--out', folder, ...ALONE]);
   expect(out).toContain('No violations found.');
   expect(out).not.toMatch(/Self-test|Coverage/);
-  expect((await zablab(['hunt', '--verbose', '--merge', folder])).out).toMatch(/Coverage[\s\S]*Self-test/);
+  expect((await zablab(['hunt', '--level', 'detail', '--merge', folder])).out).toMatch(/Coverage[\s\S]*Self-test/);
 
   const file = join(folder, 'hunt.json');
   const json = huntJson.parse(JSON.parse(readFileSync(file, 'utf8')));
@@ -255,12 +255,12 @@ test('hunt --coverage names the settings, requests, messages, and faults that it
   expect(unreached?.reached).toBeGreaterThan(100);
 });
 
-test('hunt --all stops once it has found every known bug', async () => {
+test('hunt --keep-going stops once it has found every known bug', async () => {
   const { out } = await zablab([
     'hunt',
-    '--mutate',
+    '--bug',
     'ZOOKEEPER-2845',
-    '--all',
+    '--keep-going',
     '--no-shrink',
     '--json',
     '--seeds',
@@ -272,7 +272,7 @@ test('hunt --all stops once it has found every known bug', async () => {
 
 test('hunt exits with 1 and says why when the invariant was never exercised', async () => {
   const junit = join(newFolder(), 'junit.xml');
-  const silent = ['--property', 'I-MUTEX', '--strategy', 'random', '--seeds', '1..2', '--junit', junit];
+  const silent = ['--invariant', 'I-MUTEX', '--strategy', 'random', '--seeds', '1..2', '--junit', junit];
   const { code, err } = await zablab(['hunt', ...silent, ...ALONE]);
   expect(code).toBe(1);
   await expectTexts('cli/hunt-without-verdict.txt', { 'a hunt for broken locks without a lock': err });
@@ -295,7 +295,7 @@ test('hunt accepts a standalone server and a client with its own server list', a
 test('hunt --resume gets the same results as an uninterrupted hunt', async () => {
   const [part, whole] = [newFolder(), newFolder()];
   const hunt = (out: string, seeds: string, ...argv: string[]) =>
-    zablab(['hunt', '--strategy', 'pct', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
+    zablab(['hunt', '--strategy', 'episodes', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
   await hunt(part, '5..9');
   const resumed = JSON.parse((await hunt(part, '1..18', '--resume')).out);
   const { runs, events, coverage, faults, syncs, complete } = JSON.parse((await hunt(whole, '1..18')).out);

@@ -52,7 +52,7 @@ test('list settings includes rejected and ignored settings, with reasons', async
 });
 
 test('list prints a description next to each entry', async () => {
-  const { out } = await zablab(['list', 'properties']);
+  const { out } = await zablab(['list', 'invariants']);
   expect(out).toMatch(/^Invariants .*\n  I-LEAD +one-leader +each epoch /);
 });
 

@@ -33,11 +33,11 @@ test('inspect exits with 2 when a path is not a data directory', async () => {
   }
 });
 
-test('inspect --save writes a scenario that runs from the data directories, and --without-data requires it', async () => {
+test('inspect --out writes a scenario that runs from the data directories, and --without-data requires it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-inspect-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const saved = join(folder, 'incident.yaml');
-  expect(await zablab(['inspect', ...killed, '--save', saved, '--without-data'])).toMatchObject({ code: 0, err: '' });
+  expect(await zablab(['inspect', ...killed, '--out', saved, '--without-data'])).toMatchObject({ code: 0, err: '' });
   const { code, out } = await zablab(['run', saved]);
   expect(out).toMatch(/leader of epoch 3/);
   expect(code).toBe(0);

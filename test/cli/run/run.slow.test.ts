@@ -59,7 +59,7 @@ describe('the narration', () => {
     expect(out).toMatch(
       /\n  I-LOSS \(no committed write is lost\) violated at event \d+ \(\d\.\d{3} s\): s1 .* 1\.3\n/,
     );
-    expect((await zablab(['run', 'bugs/zookeeper-4643', '--mutate', 'none'])).code).toBe(0);
+    expect((await zablab(['run', 'bugs/zookeeper-4643', '--bug', 'none'])).code).toBe(0);
   });
 
   test('marks a removed server as removed, and explains why a server cannot start', async () => {
@@ -176,12 +176,12 @@ describe('option precedence', () => {
     expect(replay).toBe('zablab run - --seed 00x --preset fixed --mode fine --until 1s');
   });
 
-  test('--mutate replaces the list, accepts none, and takes a slug or letter in place of an ID', async () => {
+  test('--bug replaces the list, accepts none, and takes a slug or letter in place of an ID', async () => {
     const mutated = `${file}mutations: ZOOKEEPER-4643\n`;
     expect((await json(['-'], mutated)).mutations).toEqual(['ZOOKEEPER-4643']);
-    const none = await json(['-', '--mutate', 'none'], mutated);
+    const none = await json(['-', '--bug', 'none'], mutated);
     expect(none).toMatchObject({ mutations: [], replay: expect.stringContaining('--bug none') });
-    expect((await json(['-', '--mutate', 'diff-without-trunc', '--mutate', 'a3'], mutated)).mutations).toEqual([
+    expect((await json(['-', '--bug', 'diff-without-trunc', '--bug', 'a3'], mutated)).mutations).toEqual([
       'ZOOKEEPER-4643',
       'ZOOKEEPER-1154',
     ]);
@@ -190,7 +190,7 @@ describe('option precedence', () => {
   test('a preset is a list of mutations', async () => {
     const { preset, mutations, replay } = await json(['-', '--preset', 'master'], file);
     expect({ preset, has: mutations.includes('ZOOKEEPER-1549') }).toEqual({ preset: 'master', has: true });
-    expect(replay).not.toContain('--mutate');
+    expect(replay).not.toContain('--bug');
   });
 });
 

@@ -33,7 +33,7 @@ async function serve(...argv: string[]): Promise<Command> {
   let interrupt: () => void = () => undefined;
   const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
   const command = runInTerminal(
-    ['serve', '--port', '0', '--control', '0', ...argv],
+    ['serve', '--port', '0', '--control-port', '0', ...argv],
     memoryTerminal(printed, { interrupt: interrupted }),
   );
 
@@ -107,7 +107,7 @@ describe('zablab serve', () => {
     const other = createServer();
     await new Promise<void>((resolve) => void other.listen(0, '127.0.0.1', resolve));
     const { port } = other.address() as AddressInfo;
-    const { code, err } = await zablab(['serve', '--port', String(port), '--control', '0']);
+    const { code, err } = await zablab(['serve', '--port', String(port), '--control-port', '0']);
     expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining(`port ${port}: `) });
     other.close();
   });

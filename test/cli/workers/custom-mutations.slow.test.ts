@@ -1,4 +1,4 @@
-// `--mutate ./mine.ts` replaces a rule by the user's own code.
+// `--bug ./mine.ts` replaces a rule by the user's own code.
 
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ test("hunt's worker threads load a custom mutation file, and counterexamples nam
   const out = join(folder, 'found');
   const hunted = command(
     'hunt',
-    '--mutate',
+    '--bug',
     mine,
     '--strategy',
     'all',
@@ -59,9 +59,9 @@ test("hunt's worker threads load a custom mutation file, and counterexamples nam
     stderr: expect.stringMatching(/highest-id@[\da-f]{8}/),
   });
 
-  expect(command('replay', found, '--mutate', mine)).toMatchObject({ status: 0, stderr: '' });
+  expect(command('replay', found, '--bug-file', mine)).toMatchObject({ status: 0, stderr: '' });
   writeFileSync(mine, `${MINE}// changed\n`);
-  expect(command('replay', found, '--mutate', mine)).toMatchObject({
+  expect(command('replay', found, '--bug-file', mine)).toMatchObject({
     status: 0,
     stderr: expect.stringContaining('code has changed'),
   });
@@ -86,7 +86,7 @@ test.for([
 ] as const)('a bad mutation file exits with 2 and is named in the error: %s', async ([, code, message]) => {
   const file = join(newFolder(), 'mine.mjs');
   writeFileSync(file, code);
-  const { code: exit, err } = await zablab(['run', 'failures/leader-crash', '--mutate', file]);
+  const { code: exit, err } = await zablab(['run', 'failures/leader-crash', '--bug', file]);
   expect(err).toMatch(message);
   expect(err).toMatch(/^zablab: .*mine\.mjs/);
   expect(exit).toBe(2);

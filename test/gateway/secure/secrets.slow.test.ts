@@ -57,7 +57,7 @@ ssl.trustStore.password other-secret
   const interrupt = new Promise<void>((resolve) => (stop = resolve));
   onTestFinished(stop);
   const serving = runInTerminal(
-    ['serve', file, `-D${JAAS}=${jaas}`, '--control', '0', ...flags],
+    ['serve', file, `-D${JAAS}=${jaas}`, '--control-port', '0', ...flags],
     memoryTerminal(printed, { interrupt }),
   );
 

@@ -22,7 +22,7 @@ function saved(name: string): string {
 suite('kazoo', findKazoo(), (python) => {
   test('the standby fences an active node that is cut off, which then returns as standby', async () => {
     const record = join(newFolder(), 'failover.ndjson');
-    const flags = ['--port', '0', '--control', '0', '--app', 'nn1', '--app', 'nn2', '--record', record];
+    const flags = ['--port', '0', '--control-port', '0', '--app', 'nn1', '--app', 'nn2', '--record', record];
     const serve = talkWith(process.execPath, [COMMAND, 'serve', ...flags, '--script', saved('failover.yaml')]);
     const electors: Conversation[] = [];
     const start = async (name: string, state: RegExp): Promise<Conversation> => {

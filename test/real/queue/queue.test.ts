@@ -22,7 +22,7 @@ import { findRedis, startRedis, type RedisServer } from './redis-server.ts';
 
 /** This hunt ends at seed 29, by which it has found both bugs. */
 const HUNT =
-  'hunt --mutate commit-with-minority --mutate ack-before-fsync --all --strategy pct --seeds 1..64 --no-shrink'.split(
+  'hunt --bug commit-with-minority --bug ack-before-fsync --keep-going --strategy episodes --seeds 1..64 --no-shrink'.split(
     ' ',
   );
 
@@ -160,7 +160,7 @@ suite('redis', findRedis(), () => {
       }
 
       const grade = async (...more: string[]): Promise<object> => {
-        const { out } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--json', ...more]);
+        const { out } = await zablab(['lab', 'grade', folder, '--runs', '1', '--json', ...more]);
         return gradingReportJson.parse(JSON.parse(out.replaceAll(/"ms": \d+/g, '"ms": 0')));
       };
 
@@ -181,7 +181,7 @@ suite('redis', findRedis(), () => {
 
       // A process of its own, because a loaded mutation stays for all later commands.
       const hunt = async (...more: string[]): Promise<unknown> => {
-        const argv = ['hunt', '--mutate', mine, '--seeds', '1..64', '--no-shrink', ...more];
+        const argv = ['hunt', '--bug', mine, '--seeds', '1..64', '--no-shrink', ...more];
         const [code] = await once(startNode(['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' }), 'exit');
         return code;
       };
@@ -192,7 +192,7 @@ suite('redis', findRedis(), () => {
       // The other worker comes later, or it might take all the work before the first one looks.
       const [said] = await once(bystander.stderr!, 'data');
       expect(String(said)).toContain('need a worker started with: zablab work');
-      await work('.', '--mutate', mine);
+      await work('.', '--bug-file', mine);
       expect(await shared).toBe(1);
       expect(await hunt('--jobs', '1', '--out', here)).toBe(1);
       expect(filesIn(there)).toEqual(filesIn(here));

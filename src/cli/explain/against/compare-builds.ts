@@ -20,7 +20,7 @@ import { findExecutedEdits, readSourceLines, type SourceEdit } from './changed-c
 import { nullOnInternalError } from './crash.ts';
 import { describeEvent, findDifferingEvent } from './differing-event.ts';
 import type { OtherBuildRun, OtherBuildInput } from './other-build.ts';
-import type { observeInput, openObserver, Probe, probesOf, Target, Watched } from './probe.ts';
+import type { observeInput, openObserver, Probe, ProbeFlags, probesOf, Target, Watched } from './probe.ts';
 
 interface Build {
   readonly folder: string;
@@ -47,15 +47,16 @@ export type BuildPair = readonly [here: Build, there: Build];
 
 export async function loadBuilds(
   other: string,
-  { named, stdin, choices }: OtherBuildInput,
+  { named, stdin, choices: { bug, ...choices } }: OtherBuildInput,
   terminal: Terminal,
 ): Promise<BuildPair> {
   // The scenario's warnings have been printed already.
   const quiet: Terminal = { ...terminal, err: () => undefined, readStdin: () => Promise.resolve(Buffer.from(stdin)) };
+  const flags: ProbeFlags = { ...choices, ...(bug !== undefined && { mutate: bug }) };
   const load = async (folder: string): Promise<Build> => {
     const probe = await loadProbe(folder);
-    const start = (await probe?.probesOf(named, choices, quiet)) ?? null;
-    return { folder, start, observation: (await probe?.observeInput?.(named, choices, quiet)) ?? null };
+    const start = (await probe?.probesOf(named, flags, quiet)) ?? null;
+    return { folder, start, observation: (await probe?.observeInput?.(named, flags, quiet)) ?? null };
   };
   return [await load(packageFolder), await load(other)];
 }

@@ -19,7 +19,7 @@ export interface OtherBuildInput {
   /** A file, a link, or `-` for `stdin`. */
   readonly named: string;
   readonly stdin: string;
-  readonly choices: Pick<RunFlags, 'seed' | 'preset' | 'mutate'>;
+  readonly choices: Pick<RunFlags, 'seed' | 'preset' | 'bug'>;
 }
 
 export interface OtherBuildRun {
@@ -43,7 +43,7 @@ export async function runInOtherBuild(
   { named, stdin, choices }: OtherBuildInput,
   terminal: Terminal,
 ): Promise<OtherBuildRun | null> {
-  const { seed, preset, mutate = [] } = choices;
+  const { seed, preset, bug = [] } = choices;
   const launcher = findLauncher(folder);
   const home = mkdtempSync(join(tmpdir(), 'zablab-'));
   try {
@@ -51,7 +51,7 @@ export async function runInOtherBuild(
     const flags = [
       ...(seed === undefined ? [] : ['--seed', seed]),
       ...(preset === undefined ? [] : ['--preset', preset]),
-      ...mutate.flatMap((id) => ['--mutate', id]),
+      ...bug.flatMap((id) => ['--bug', id]),
     ];
 
     const child = spawn(process.execPath, [launcher, 'run', named, '--json', '--trace', trace, ...flags]);

@@ -11,11 +11,12 @@ import { contextOf } from '../../../kernel/context.ts';
 import { THREAD, type ThreadPart } from '../../../kernel/thread-state.ts';
 import type { World } from '../../../kernel/world.ts';
 import { loadPrograms } from '../../../library/sandbox/load-programs.ts';
+import type { LinkOverrides } from '../../../scenario/link.ts';
 import { scenarioFromPlainData } from '../../../scenario/parse-scenario.ts';
 import { openRun } from '../../../simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../../simulation/simulation.ts';
 import { nameStateParts } from '../../../view/inspector/part-names.ts';
-import { readRunInput } from '../../io/run-input.ts';
+import { readRunInput, type RunInput } from '../../io/run-input.ts';
 import type { RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
 import { loadCustomMutations } from '../../workers/custom-mutations.ts';
@@ -44,9 +45,16 @@ export interface Probe {
   readonly watch: (target: Target) => Watched;
 }
 
+/** Every build takes the bugs as `mutate`, which is also their field in a link. */
+export type ProbeFlags = Omit<RunFlags, 'bug'> & Pick<LinkOverrides, 'mutate'>;
+
+function readProbedInput(named: string, { mutate, ...flags }: ProbeFlags, terminal: Terminal): Promise<RunInput> {
+  return readRunInput(named, { ...flags, ...(mutate !== undefined && { bug: mutate }) }, terminal);
+}
+
 /** Reads the scenario, and returns a function that starts a new run of it. */
-export async function probesOf(named: string, flags: RunFlags, terminal: Terminal): Promise<() => Probe> {
-  const { scenario, options } = await readRunInput(named, flags, terminal);
+export async function probesOf(named: string, flags: ProbeFlags, terminal: Terminal): Promise<() => Probe> {
+  const { scenario, options } = await readProbedInput(named, flags, terminal);
   return () => {
     const run = openRun(scenario, options);
     const simulation = openSimulation(run);
@@ -67,8 +75,8 @@ export async function probesOf(named: string, flags: RunFlags, terminal: Termina
 }
 
 /** Reads the scenario, and plays it to its end. */
-export async function observeInput(named: string, flags: RunFlags, terminal: Terminal): Promise<RunObservation> {
-  const { scenario, options } = await readRunInput(named, flags, terminal);
+export async function observeInput(named: string, flags: ProbeFlags, terminal: Terminal): Promise<RunObservation> {
+  const { scenario, options } = await readProbedInput(named, flags, terminal);
   return observeScenario(scenario, options);
 }
 
