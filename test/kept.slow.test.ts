@@ -1,16 +1,14 @@
-// Links, counterexamples, recorded sessions and hunts from earlier versions. Each must give the same run as before, or
+// Links, counterexamples, and recorded sessions from earlier versions. Each must give the same run as before, or
 // name the version that made it.
 
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hashText } from '../src/base/hash.ts';
 import { VERSION } from '../src/base/version.ts';
-import { huntJson } from '../src/cli/hunt/json.ts';
 import { readLink } from '../src/cli/io/link.ts';
 import { parseRunOptions } from '../src/cli/io/run-options.ts';
 import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
-import { FAULT_SEARCH_PROPERTIES } from '../src/properties/catalog.ts';
 import { checkpointEvents, shortenHash } from '../src/scenario/link.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../src/scenario/share/fragment.ts';
@@ -18,7 +16,6 @@ import { parseRecording } from '../src/simulation/recording-file.ts';
 import { runToEnd } from '../src/simulation/result.ts';
 import { openRun } from '../src/simulation/run-scenario.ts';
 import { zablab } from './support/command-line.ts';
-import { newFolder } from './support/folder.ts';
 
 const FOLDER = 'test/kept';
 const filesWith = (ending: string): string[] =>
@@ -124,77 +121,6 @@ test("a recording of confirm replays without Java, including the real server's v
   expect((await zablab(['run', `${FOLDER}/confirm.ndjson`])).out).toContain(
     'I-LOSS (no committed write is lost) violated at event 1050',
   );
-});
-
-describe.for(filesWith('hunt.json').map(dirname))('%s', (name) => {
-  test('the folder merges', async () => {
-    const { code, out } = await zablab(['hunt', '--merge', `${FOLDER}/${name}`, '--json']);
-    const counterexamples = readdirSync(`${FOLDER}/${name}`).filter((file) => file.endsWith('.yaml'));
-    expect(code).toBe(counterexamples.length > 0 ? 1 : 0);
-    expect(huntJson.parse(JSON.parse(out)).found.map(({ repro }) => repro)).toEqual(
-      counterexamples.map((file) => textOf(`${name}/${file}`)),
-    );
-  });
-});
-
-test.for([
-  ['0.2.0', 'mixed'],
-  ['0.3.0', 'all'],
-] as const)('a hunt of version %s resumes with the runs that strategy %s made then', async ([version, strategy]) => {
-  const out = newFolder();
-  cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
-  const hunt = async (...argv: string[]) =>
-    JSON.parse(
-      (
-        await zablab([
-          'hunt',
-          '--bug',
-          'ZOOKEEPER-2845',
-          '--no-shrink',
-          '--keep-going',
-          '--seeds',
-          '1..10',
-          '--jobs',
-          '1',
-          '--json',
-          ...argv,
-        ])
-      ).out,
-    );
-
-  const checkedThen = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC' && id !== 'I-WORK' && id !== 'I-TIME');
-  const { runs, events, faults } = await hunt('--strategy', strategy, '--invariant', checkedThen.join());
-  expect(await hunt('--out', out, '--resume')).toMatchObject({
-    runs,
-    events,
-    faults,
-    strategy,
-    complete: true,
-    checksSpecification: false,
-    checksLeases: false,
-  });
-});
-
-test.for([
-  ['0.4.0', 'I-LOSS'],
-  ['0.6.0', 'I-SPEC'],
-  ['0.8.0', 'I-SPEC'],
-] as const)('a hunt of version %s resumes', async ([version, property]) => {
-  const out = newFolder();
-  cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
-  const resumed = await zablab([
-    ...'hunt --bug ack-before-fsync --runs 6 --no-shrink --jobs 1 --resume --out'.split(' '),
-    out,
-  ]);
-  expect(resumed).toMatchObject({ code: 1, out: expect.stringContaining(property) as string });
-});
-
-test("an application's hunt of version 0.5.0 resumes without the runs that disturb its first start", async () => {
-  const out = newFolder();
-  cpSync(`${FOLDER}/hunt-application-0.5.0`, out, { recursive: true });
-  const hunt = 'hunt test/search/from-script/first-start.yaml --runs 16 --no-shrink --jobs 1'.split(' ');
-  expect((await zablab([...hunt, '--resume', '--out', out])).code).toBe(0);
-  expect((await zablab(hunt)).code).toBe(1);
 });
 
 test('a recording with faults on applications, a workload, and chaos replays exactly', async () => {

@@ -125,13 +125,10 @@ export const BUILD_COMPARISON_TEXT = {
   absent: '(absent)',
   writtenBy: 'It was written at:',
   notWritten: '(no write seen)',
-  unknown: '(unknown)',
   crashed: 'the run ends with an internal error, which `zablab run` shows',
   calledFrom: (place: string): string => `called from ${place}`,
   changedCode: 'Edits in the functions that ran (- other build, + this build):',
   moreEdits: (edits: number): string => `  Add --json to see ${pluralize(edits, 'more edit')}.`,
-  tooOld: (folder: string): string =>
-    `The build in ${folder} is too old to expose its state or source lines, so only events were compared. The cause may be in an earlier event.`,
   here: 'this build',
   there: 'other build',
   both: 'both builds',

@@ -59,7 +59,11 @@ test.for<[string, string[], string]>([
   ['help for an unknown word', ['help', 'kil'], 'zablab: help: unknown command or verb "kil": did you mean kill? '],
   ['an unknown subcommand', ['lab', 'lst'], 'zablab: lab: unknown command "lst": did you mean list? '],
   ['an unknown option', ['run', '--sed', '1', 'x'], 'zablab: run: unknown option "--sed": did you mean --seed? '],
-  ['an unknown option with a value', ['run', '--bugg=1', 'x'], 'zablab: run: unknown option "--bugg": did you mean --bug? '],
+  [
+    'an unknown option with a value',
+    ['run', '--bugg=1', 'x'],
+    'zablab: run: unknown option "--bugg": did you mean --bug? ',
+  ],
   ['a missing argument', ['run'], 'zablab: run: needs <scenario>.\n  For example: zablab run failures/leader-crash\n'],
   [
     'a missing option',

@@ -90,11 +90,11 @@ test('saving a program reruns its scenario', async () => {
 test("a bug's file travels with the run, and saving it changes the run", async () => {
   const bug = write('never.mjs', 'export const commits = () => false;\n');
   const named = write('mine.yaml', `${GOOD}  - until: alice is connected\n  - alice: create /a\n`);
-  const { read } = await follow(named, { port: '0', mutate: await loadCustomMutations(bug) });
+  const { read } = await follow(named, { port: '0', bug: await loadCustomMutations(bug) });
   const first = await read();
   const traceOf = async ({ content }: typeof first) =>
     (await runJson(await writeFragment({ ...content.link, event: null }))).traceHash;
-  expect(first.content.link).toMatchObject({ choices: { mutate: ['never'] }, event: expect.any(Number) });
+  expect(first.content.link).toMatchObject({ choices: { bug: ['never'] }, event: expect.any(Number) });
   expect(await traceOf(first)).toBe((await runJson(named, '--bug', bug)).traceHash);
 
   writeFileSync(bug, 'export const commits = (isQuorum) => isQuorum;\n');

@@ -31,7 +31,7 @@ test('page serves on localhost only, until Ctrl-C', async () => {
 test('page --out writes the site for a static host', async () => {
   const printed = { out: '', err: '' };
   const folder = join(newFolder(), 'public');
-  expect(await pageCommand({ export: folder }, memoryTerminal(printed), aPage())).toBe(0);
+  expect(await pageCommand({ out: folder }, memoryTerminal(printed), aPage())).toBe(0);
   expect(existsSync(join(folder, 'index.html'))).toBe(true);
   expect(printed.out).toContain(folder);
 });
@@ -43,9 +43,7 @@ test('page reports a port in use, an export path that is a file, and a missing b
   const terminal = memoryTerminal({ out: '', err: '' });
   await expect(pageCommand({ port: String(port) }, terminal, aPage())).rejects.toThrow(/--port: .*EADDRINUSE/);
   other.close();
-  await expect(pageCommand({ export: 'package.json' }, terminal, aPage())).rejects.toThrow(
-    'Choose a writable directory',
-  );
+  await expect(pageCommand({ out: 'package.json' }, terminal, aPage())).rejects.toThrow('Choose a writable directory');
 
   expect(await zablab(['page'])).toMatchObject({ code: 2, err: expect.stringContaining('npm start') });
 });

@@ -81,7 +81,16 @@ test(
   'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
   { tags: ['full'] },
   async () => {
-    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control-port', '0', '--data', newFolder()];
+    const argv = [
+      join('src', 'cli', 'zablab.mjs'),
+      'serve',
+      '--port',
+      '0',
+      '--control-port',
+      '0',
+      '--data',
+      newFolder(),
+    ];
     const { acknowledged, err } = await outgrow(...argv);
     expect(err).toMatch(END);
     const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });

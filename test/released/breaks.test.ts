@@ -16,7 +16,7 @@ test.for([
   ['a.json', '{"ok":true}', '{"ok":false}', true],
   ['a.csv', 'a,b\n1,2\n', 'a,b,c\n3,4,5\n', false],
   ['a.csv', 'a,b\n', 'a,c,b\n', true],
-  ['a.csv', '\ufeffa\n', '\ufeffa\n', true],
+  ['a.csv', 'a\n', '\ufeffa\n', true],
   ['a.csv', 'a\r\n', 'a\n', true],
   ['a.xml', '<a b="1">', '<a c="1">', true],
 ] as const)('in %s, a change from %j to %j is a break: %s', ([name, before, after, isBreak]) => {

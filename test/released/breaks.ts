@@ -4,43 +4,29 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { CommandResult } from './command-lines.ts';
 
-/** 0.4.0 broke these, so they're held to the exit codes that 0.3.0's users expect. */
-const REPAIRED_CODES: Readonly<Record<string, number>> = {
-  'run experiments/large-snapshot --jobs 1': 0,
-  'serve --check command-inputs/missing-dynamic.cfg': 1,
-  'serve --check command-inputs/mirror.yml': 0,
-  'serve --check command-inputs/own-command.yml': 0,
-  'lab grade command-inputs/class --lab vote --runs 1 --jobs 1': 0,
-};
-
 /** Programs branch on these fields, so their values count too. */
 const EXACT_FIELD =
   /\.(formatVersion|format|ok|complete|id|property|student|lab|verdict|preset)$|^\.(traceHash|units\..*)$/;
 
-export function readKeptResults(): CommandResult[] {
-  return readdirSync('test/kept')
-    .filter((name) => /^commands-.*\.json$/.test(name))
-    .flatMap((name): CommandResult[] => JSON.parse(readFileSync(`test/kept/${name}`, 'utf8')));
+/** Returns the file with the last release's answers. */
+export function findKeptResultsFile(): string {
+  const names = readdirSync('test/kept').filter((name) => /^commands-.*\.json$/.test(name));
+  if (names.length !== 1) throw new Error(`test/kept needs one commands-VERSION.json, but has ${names.length}.`);
+  return `test/kept/${names[0]}`;
 }
 
-/** Each command line with its answers from every release, so that it needs to run only once. */
-export function readKeptAnswers(): [line: string, answers: CommandResult[]][] {
-  const kept = readKeptResults();
-  return [...new Set(kept.map(({ line }) => line))].map((line) => [line, kept.filter((each) => each.line === line)]);
+export function readKeptResults(): CommandResult[] {
+  return JSON.parse(readFileSync(findKeptResultsFile(), 'utf8'));
 }
 
 export function findBreaks(kept: CommandResult, now: CommandResult): string[] {
-  const code = REPAIRED_CODES[kept.line] ?? kept.code;
   const lost = Object.entries(kept.outputs).flatMap(([name, text]) => {
     const current = now.outputs[name];
     if (current === undefined) return `${name} is missing`;
     const facts = new Set(listFacts(name, current));
-    // The byte order mark was another of 0.4.0's breaks.
-    return [...new Set(listFacts(name, text.replace(/^\ufeff/, '')))].flatMap((fact) =>
-      facts.has(fact) ? [] : `${name} lost ${fact}`,
-    );
+    return [...new Set(listFacts(name, text))].flatMap((fact) => (facts.has(fact) ? [] : `${name} lost ${fact}`));
   });
-  return now.code === code ? lost : [`exit code ${now.code} instead of ${code}`, ...lost];
+  return now.code === kept.code ? lost : [`exit code ${now.code} instead of ${kept.code}`, ...lost];
 }
 
 /** Lists what a program may rely on. */

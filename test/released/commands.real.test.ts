@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { findReference } from '../conformance/reference.ts';
 import { suite } from '../support/suites.ts';
-import { findBreaks, readKeptAnswers } from './breaks.ts';
+import { findBreaks, readKeptResults } from './breaks.ts';
 import { runCommandLine } from './command-lines.ts';
 
 suite('real server among simulated ones', findReference(), () => {
-  const kept = readKeptAnswers().filter(([line]) => line.includes('--real'));
-  test.for(kept)('%s answers as it did in every release', async ([line, answers]) => {
-    const now = await runCommandLine('.', line);
-    expect(answers.flatMap((each) => findBreaks(each, now))).toEqual([]);
+  const results = readKeptResults().filter(({ line }) => line.includes('--real'));
+  test.for(results)('$line answers as it did in the last release', async (kept) => {
+    const now = await runCommandLine('.', kept.line);
+    expect(findBreaks(kept, now)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { zablab } from '../support/command-line.ts';
 import { IS_FULL_RUN } from '../support/sample.ts';
-import { findBreaks, readKeptAnswers } from './breaks.ts';
+import { findBreaks, readKeptResults } from './breaks.ts';
 import { runCommandLine, type CommandRunner } from './command-lines.ts';
 
 /** An experiment's runs need the built command's worker threads. */
@@ -19,12 +19,13 @@ const runInThisProcess: CommandRunner = async (argv, cwd) => {
   }
 };
 
-test.for(readKeptAnswers().filter(([line]) => !line.includes('--real')))(
-  '%s answers as it did in every release',
-  async ([line, answers]) => {
+test.for(readKeptResults().filter(({ line }) => !line.includes('--real')))(
+  '$line answers as it did in the last release',
+  async (kept) => {
+    const { line } = kept;
     if (line.startsWith('lab start')) skipPacking();
     const isSpawned = IS_FULL_RUN || NEEDS_PROCESS.test(line);
     const now = await runCommandLine('.', line, isSpawned ? undefined : runInThisProcess);
-    expect(answers.flatMap((kept) => findBreaks(kept, now))).toEqual([]);
+    expect(findBreaks(kept, now)).toEqual([]);
   },
 );

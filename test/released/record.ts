@@ -1,8 +1,9 @@
-// Stores the answers of a released checkout, which is this one unless an argument names another.
+// Replaces the kept answers with those of a released checkout, which is this one unless an argument names another.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listOutdatedMeasurements } from '../generated/measurements.ts';
+import { findKeptResultsFile } from './breaks.ts';
 import { COMMAND_LINES, runCommandLine } from './command-lines.ts';
 
 const checkout = process.argv[2] ?? '.';
@@ -17,4 +18,6 @@ if (outdated.length > 0) {
 
 const results = [];
 for (const line of COMMAND_LINES) results.push(await runCommandLine(checkout, line));
+const previous = findKeptResultsFile();
 writeFileSync(`test/kept/commands-${version}.json`, `${JSON.stringify(results, null, 1)}\n`, { flag: 'wx' });
+rmSync(previous);

@@ -60,7 +60,7 @@ test('a branch from any earlier event reaches the same verdict after the same st
   }
 });
 
-test('a hunt checks I-SPEC, unless it began without it', () => {
+test('a hunt checks I-SPEC, unless it names other invariants', () => {
   const settings: HuntSettings = {
     preset: 'fixed',
     mutations: [],
@@ -71,5 +71,5 @@ test('a hunt checks I-SPEC, unless it began without it', () => {
   };
   const checks = (more: Partial<HuntSettings>) =>
     makeSeedRunner({ ...settings, ...more })(1).result.properties.some(({ id }) => id === 'I-SPEC');
-  expect([checks({}), checks({ skipsSpecification: true })]).toEqual([true, false]);
+  expect([checks({}), checks({ properties: ['I-LOSS'] })]).toEqual([true, false]);
 });

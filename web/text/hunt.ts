@@ -15,7 +15,6 @@ export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   lasting: 'Lasting: faults that outlast the timeouts',
   walks: 'Walks: a fault at any step',
   full: 'Full: every kind of run',
-  all: 'All: mixed, dense, generated, and steady',
   mixed: 'Mixed: episodes, themes, random, and members',
   episodes: 'Episodes: crashes at critical moments',
   themes: 'Themes: one feature per run',

@@ -166,8 +166,7 @@ export async function benchCommand(
   flags: BenchFlags,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const part =
-    named === undefined ? undefined : parseChoice(named, BENCH_PARTS, 'bench', 'part');
+  const part = named === undefined ? undefined : parseChoice(named, BENCH_PARTS, 'bench', 'part');
   checkFlags(part, flags);
   const isQuick = flags.quick === true;
   const real = isQuick ? null : findZooKeeper();

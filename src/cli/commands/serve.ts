@@ -21,12 +21,8 @@ export function addConfirm(program: ZablabCommand, terminal: Terminal, finish: E
     .addOption(sharedOption('--bug'))
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--record'))
-    .addOption(
-      outOption('<dir>', 'the configuration, data, and log of the real server in this new directory'),
-    )
-    .option(
-        '--no-baseline',
-        'skip the second real run, which shows that the failure depends on the schedule')
+    .addOption(outOption('<dir>', 'the configuration, data, and log of the real server in this new directory'))
+    .option('--no-baseline', 'skip the second real run, which shows that the failure depends on the schedule')
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.confirm)
@@ -53,8 +49,9 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
       collect,
     )
     .option(
-        '--control-port <port>',
-        'port of the control API, which `zablab fault` uses (default: 8180, or a free port if that is taken)')
+      '--control-port <port>',
+      'port of the control API, which `zablab fault` uses (default: 8180, or a free port if that is taken)',
+    )
     .option('--admin <port>', "the first server's AdminServer port (the others count up from it), or 0 for free ports")
     .option(
       '--allow-host <name>',

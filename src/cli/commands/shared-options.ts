@@ -91,10 +91,7 @@ const SHARED_FLAGS = {
 export const SCENARIO_HELP = "a file, a name from `zablab list scenarios`, a bug's ID, a web UI link, or - for stdin";
 
 /** `note` says what is particular to one command, such as its default. */
-export function sharedOption(
-  flag: keyof typeof SHARED_FLAGS,
-  note?: string,
-): Option {
+export function sharedOption(flag: keyof typeof SHARED_FLAGS, note?: string): Option {
   const shared: SharedFlag = SHARED_FLAGS[flag];
   const added = note ?? shared.note;
   const option = new Option(

@@ -21,11 +21,11 @@ export class ZablabCommand extends Command {
 
     const values = new Set<string>();
     this.#values.set(option.long ?? option.short ?? '', values);
-      this.on(`option:${option.name()}`, (value: string) => {
-        if (Array.isArray(this.getOptionValue(option.attributeName()))) return;
-        values.delete(value);
-        values.add(value);
-      });
+    this.on(`option:${option.name()}`, (value: string) => {
+      if (Array.isArray(this.getOptionValue(option.attributeName()))) return;
+      values.delete(value);
+      values.add(value);
+    });
 
     return this;
   }
@@ -42,9 +42,7 @@ export class ZablabCommand extends Command {
 
   /** Returns the arguments and flags on the command line, other than these flags. */
   givenExcept(flags: readonly string[]): string[] {
-    const given = this.options.filter(
-      (option) => this.getOptionValueSource(option.attributeName()) === 'cli',
-    );
+    const given = this.options.filter((option) => this.getOptionValueSource(option.attributeName()) === 'cli');
     return [
       ...this.args,
       ...given.map(({ long, short }) => long ?? short ?? '').filter((flag) => !flags.includes(flag)),

@@ -1,7 +1,4 @@
-/**
- * Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. Fields are never
- * removed or changed.
- */
+/** Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
 import { DIFFERENCE_KINDS } from '../../explain/changed-run/difference.ts';
@@ -95,7 +92,7 @@ const against = z.strictObject({
   there: z.string().nullable(),
   /** First field of `event` that differs. Null if no event differs, or one run has ended. */
   field: field.nullable(),
-  /** False if the other build is too old to expose its state and source lines. */
+  /** Always true, because a build that can't expose its state is refused. */
   comparesState: z.boolean(),
   /** First difference in the state of the servers, clients, or threads, if it comes before `event`. */
   state: z

@@ -75,9 +75,7 @@ export async function withLatestInput<T>(
   read: (input: ScenarioInput, flags: RunFlags) => T,
 ): Promise<T> {
   const bugFiles = listBugFiles(request.flags);
-  const bug = request.flags.bug?.map((id) =>
-    typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id,
-  );
+  const bug = request.flags.bug?.map((id) => (typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id));
   const flags = { ...request.flags, ...(bug !== undefined && { bug }) };
 
   const written = await readScenarioOrExperiment(request.named, terminal);

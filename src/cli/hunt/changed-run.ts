@@ -16,16 +16,10 @@ import type { HuntJson } from './json.ts';
 import { changedRunFileName, unusedOutFlag } from './output-directory.ts';
 import { againstFlag, bugArguments, huntCommandText, sameRunsFlags, type HuntRequest } from './request.ts';
 
-const FAILURE_TEXT: Readonly<Record<NonNullable<HuntJson['changedRunFailure']>, string>> = {
-  'no difference': NOT_REPRODUCED_TEXT,
-  'old checkout':
-    "The other checkout's version is too old to replay a changed run. Use the commit that you edited: git worktree add ../before HEAD",
-};
-
 export function changedRunLines(json: HuntJson, request: HuntRequest, { columns }: Terminal): string[] {
   const { changedRun, changedRunFailure, found, aborted } = json;
   if (found.length + aborted.length > 0) return [];
-  if (changedRunFailure !== undefined) return [wrapText(FAILURE_TEXT[changedRunFailure], columns, '')];
+  if (changedRunFailure !== undefined) return [wrapText(NOT_REPRODUCED_TEXT, columns, '')];
 
   if (changedRun === undefined) {
     const seed = request.merge === undefined ? findOwnChange(json)?.seeds[0] : undefined;

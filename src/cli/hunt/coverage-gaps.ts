@@ -98,8 +98,8 @@ function coverageLines(json: HuntJson, isVerbose: boolean): string[] {
     ...formatLabeledList('Threads that never ran', never('thread')),
     ...formatLabeledList('Invariants that were never exercised', listIdleInvariants(json).map(invariantLabel)),
     ...(isVerbose ? formatLabeledList('Rules that were never evaluated', never('rule')) : []),
-    ...formatLabeledList('Faults that no strategy draws, so they need a script', gaps?.neverDrawn?.faults ?? []),
-    ...formatLabeledList('Also never drawn', gaps?.neverDrawn?.conditions ?? []),
+    ...formatLabeledList('Faults that no strategy draws, so they need a script', gaps?.neverDrawn.faults ?? []),
+    ...formatLabeledList('Also never drawn', gaps?.neverDrawn.conditions ?? []),
     ...(gaps === undefined ? ["This hunt didn't record its settings, requests, or messages."] : []),
   ];
 }

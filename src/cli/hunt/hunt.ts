@@ -8,21 +8,15 @@
 import { InputError } from '../../scenario/input-error.ts';
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
-import { findStrategy, strategyForSeed } from '../../search/strategies/strategy.ts';
+import { findStrategy } from '../../search/strategies/strategy.ts';
 import { carryCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
-import {
-  MissingStrategyError,
-  MissingWalksError,
-  OLDER_DEFAULT,
-  openOtherCheckout,
-  type OtherCheckout,
-} from './against.ts';
+import { openOtherCheckout, type OtherCheckout } from './against.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import type { HuntJson } from './json.ts';
-import { haveSameSettings, mergeHunts } from './merge.ts';
+import { mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
 import { isFromThisBuild, runningBuildId } from './other-builds.ts';
@@ -30,12 +24,9 @@ import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolde
 import { bestChangedRun, findChangedRun, replayCounterexamples, type ChangedRunJson } from './replays.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
 import type { HuntRequest } from './request.ts';
-import { resumeHunt } from './resume.ts';
+import { canResume, hasUnknownStrategy, resumeHunt } from './resume.ts';
 import { sweepCommand } from './sweep.ts';
 import { readHuntTarget } from './target.ts';
-
-/** Through 0.7.0, a printed command named no strategy, and meant this one. */
-const FORMER_DEFAULT_STRATEGY = 'full';
 
 export async function huntCommand(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<ExitCode> {
   if (flags.merge !== undefined && named !== undefined) {
@@ -71,41 +62,8 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
 
-  const settings = inheritSettings(options, flags, earlier);
-  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch(
-    (error: unknown) => {
-      if (error instanceof MissingWalksError) {
-        terminal.err(`${error.message}, so this hunt leaves them out.\n`);
-        return runWholeHunt({ ...options, settings: { ...settings, ...error.skips } }, target.code, folder, terminal);
-      }
-
-      const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
-      if (!(error instanceof MissingStrategyError) || isStrategyChosen) throw error;
-
-      terminal.err(
-        `The other checkout doesn't have the default strategy, so this hunt uses --strategy ${OLDER_DEFAULT}.\n`,
-      );
-
-      return runWholeHunt(
-        { ...options, settings: { ...settings, strategy: OLDER_DEFAULT } },
-        target.code,
-        folder,
-        terminal,
-      );
-    },
-  );
-
-  const isSeedAmbiguous =
-    flags.seed !== undefined &&
-    flags.strategy === undefined &&
-    earlier === null &&
-    settings.strategy !== 'walks' &&
-    strategyForSeed(settings.strategy, options.first) !== FORMER_DEFAULT_STRATEGY;
-
-  const triesFormerDefault = isSeedAmbiguous && !hasFailures(outcome.json) && !outcome.isInterrupted;
-  const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;
-
-  const { json, isInterrupted, unwritten } = former ?? outcome;
+  const resumed = inheritStrategy(options, flags, earlier);
+  const { json, isInterrupted, unwritten } = await runWholeHunt(resumed, target.code, folder, terminal);
   const request = { ...flags, named: target.named, suggestsSweep: target.suggestsSweep };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
 
@@ -113,56 +71,22 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;
 }
 
-/** A resumed hunt keeps its strategy and its checks, which may have been the defaults of an earlier version. */
-function inheritSettings(
-  { settings }: HuntOptions,
-  flags: HuntFlags,
-  earlier: HuntJson | null,
-): HuntOptions['settings'] {
-  const saved = flags.strategy === undefined && earlier !== null ? findStrategy(earlier.strategy) : null;
-  return {
-    ...settings,
-    strategy: saved ?? settings.strategy,
-    skipsSpecification: earlier?.checksSpecification === false,
-    skipsTimeouts: earlier?.checksTimeouts === false,
-    skipsLeases: earlier?.checksLeases === false,
-    skipsPremises: earlier?.checksPremises === false,
-    skipsFailingSteps: earlier?.failsSteps === false,
-    skipsFirstStart: earlier?.disturbsFirstStart === false,
-  };
+/** A resumed hunt keeps its strategy, which may have been the default of an earlier version. */
+function inheritStrategy(options: HuntOptions, flags: HuntFlags, earlier: HuntJson | null): HuntOptions {
+  const strategy = flags.strategy === undefined && earlier !== null ? findStrategy(earlier.strategy) : null;
+  return strategy === null ? options : { ...options, settings: { ...options.settings, strategy } };
 }
 
 function shouldResume(options: HuntOptions, flags: HuntFlags, earlier: HuntJson): boolean {
   // Resuming would skip the seeds that ran before an edit.
   if (!earlier.chunks.every(isFromThisBuild)) return false;
 
-  const hunt = makeHunt({ ...options, settings: inheritSettings(options, flags, earlier) });
-  return haveSameSettings(earlier, buildHuntJson(hunt, earlier.canary, options.seeds, false));
+  const hunt = makeHunt(inheritStrategy(options, flags, earlier));
+  return canResume(earlier, buildHuntJson(hunt, earlier.canary, options.seeds, false));
 }
 
 function hasFailures({ found, aborted }: HuntJson): boolean {
   return found.length + aborted.length > 0;
-}
-
-/** Hunts the run that 0.7.0 gave a seed. If that run ends and finds nothing, it returns null. Only a failure is saved. */
-async function tryFormerDefault(
-  options: HuntOptions,
-  code: string | null,
-  folder: HuntFolder | null,
-  terminal: Terminal,
-): Promise<HuntOutcome | null> {
-  const write = (json: HuntJson): void => {
-    if (hasFailures(json)) folder?.write(json);
-  };
-  const settings = { ...options.settings, strategy: FORMER_DEFAULT_STRATEGY } as const;
-  const outcome = await runWholeHunt({ ...options, settings }, code, { earlier: null, write }, terminal, false);
-  if (!hasFailures(outcome.json)) return outcome.isInterrupted ? outcome : null;
-
-  terminal.err(
-    `Seed ${options.first} found nothing with the default strategy. It fails with --strategy ${FORMER_DEFAULT_STRATEGY}, which was the default in 0.7.0.\n`,
-  );
-
-  return outcome;
 }
 
 /**
@@ -196,7 +120,6 @@ async function runWholeHunt(
   code: string | null,
   folder: HuntFolder | null,
   terminal: Terminal,
-  showsChange = true,
 ): Promise<HuntOutcome> {
   const hunt = makeHunt(options);
   if (hunt.nextSeed > options.last) {
@@ -207,7 +130,7 @@ async function runWholeHunt(
   }
 
   const openedAt = performance.now();
-  const earlierMs = folder?.earlier?.wallMsTotal ?? folder?.earlier?.wallMs ?? 0;
+  const earlierMs = folder?.earlier?.wallMsTotal ?? 0;
   const runner = await openHuntRunner(options, terminal);
   const save = (json: HuntJson): InputError | null => {
     const unwritten = writeHunt(folder, json);
@@ -218,7 +141,7 @@ async function runWholeHunt(
   let changed: ChangedRunJson = bestChangedRun([folder?.earlier ?? {}]);
   let otherCheckout: OtherCheckout | null = null;
   try {
-    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options, code);
+    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options.jobs);
     const work = { hunt, options, code, runner, otherCheckout, save: () => void save(jsonOf(false)) };
     const canary = await runCanary(work, terminal);
     const jsonOf = (isOver: boolean): HuntJson => ({
@@ -227,7 +150,15 @@ async function runWholeHunt(
       wallMsTotal: Math.round(earlierMs + performance.now() - openedAt),
     });
 
-    if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
+    if (folder !== null && folder.earlier !== null) {
+      resumeHunt(hunt, jsonOf(false), folder.earlier);
+      if (hasUnknownStrategy(folder.earlier)) {
+        terminal.err(
+          `This version doesn't have the saved hunt's strategy, so new seeds use ${options.settings.strategy}.\n`,
+        );
+      }
+    }
+
     const startMs = Date.now();
     let isInterrupted = await runChunks(work, terminal);
     if (!isInterrupted && hunt.totals.runs === folder?.earlier?.runs) announceNothingNew(hunt, terminal);
@@ -240,7 +171,7 @@ async function runWholeHunt(
     describeCounterexamples(hunt);
     await replayCounterexamples(work);
     await carryCodeOf(hunt);
-    if (showsChange) changed = (await findChangedRun(work, terminal)) ?? changed;
+    changed = (await findChangedRun(work, terminal)) ?? changed;
     const json = jsonOf(
       !isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)),
     );

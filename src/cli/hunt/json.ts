@@ -1,7 +1,4 @@
-/**
- * Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion.
- * Fields are never removed or changed.
- */
+/** Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
 import { runDifferenceJson } from '../explain/explain-json.ts';
@@ -10,10 +7,7 @@ const count = z.int().nonnegative();
 const names = z.array(z.string()).readonly();
 const tally = z.record(z.string(), count);
 
-/**
- * The build of Zablab that got a result, such as `0.11.0-3f9a1c0e`. For versions up to 0.10.0, it's missing or only the
- * version.
- */
+/** The build of Zablab that got a result, such as `0.11.0-3f9a1c0e`. Up to 0.10.0, it's only the version. */
 const build = z.string().optional();
 
 const found = z.strictObject({
@@ -146,10 +140,7 @@ export const huntJson = z.strictObject({
   mutations: z.array(z.string()),
   strategy: z.string(),
   properties: z.array(z.string()),
-  /**
-   * Whether the runs were checked against the specification (I-SPEC). A hunt that began without it is resumed without
-   * it.
-   */
+  /** Whether the runs were checked against the specification (I-SPEC). For a resumed hunt, that means its new runs. */
   checksSpecification: z.boolean().default(false),
   /** The same for I-TIME. */
   checksTimeouts: z.boolean().default(false),
@@ -157,12 +148,9 @@ export const huntJson = z.strictObject({
   checksLeases: z.boolean().default(false),
   /** The same for I-PREM. */
   checksPremises: z.boolean().default(false),
-  /** Whether some walks made a step fail. A hunt that began without those is resumed without them. */
+  /** Whether some walks made a step fail. */
   failsSteps: z.boolean().default(false),
-  /**
-   * Whether extra runs injected faults during an application's first start. A hunt that began without them is resumed
-   * without them.
-   */
+  /** Whether extra runs injected faults during an application's first start. */
   disturbsFirstStart: z.boolean().default(false),
   /** Ensemble, network and clients of the scenario under test; null when they were random. */
   given: z.record(z.string(), z.unknown()).nullable(),
@@ -176,15 +164,12 @@ export const huntJson = z.strictObject({
   /** Time of the search alone. */
   wallMs: z.number().nonnegative(),
   /** The whole time, including the search for harm and minimizing. */
-  wallMsTotal: z.number().nonnegative().optional(),
+  wallMsTotal: z.number().nonnegative(),
   ...effectCounts,
   /** Only if nothing was found. */
   changedRun: changedRun.optional(),
-  /**
-   * Why there's no `changedRun`, although runs were affected: the other checkout can't replay them, or their replays
-   * were the same.
-   */
-  changedRunFailure: z.enum(['old checkout', 'no difference']).optional(),
+  /** Why there's no `changedRun`, although runs were affected: their replays were the same. */
+  changedRunFailure: z.enum(['no difference']).optional(),
   /** Number of runs that were stopped because they grew too long. */
   undecided: count,
   /** Number of distinct abstract states reached. */
@@ -240,7 +225,7 @@ export const huntJson = z.strictObject({
       messages: names,
       boundaries: names,
       faults: names.optional(),
-      neverDrawn: z.strictObject({ faults: names, conditions: names }).optional(),
+      neverDrawn: z.strictObject({ faults: names, conditions: names }).default({ faults: [], conditions: [] }),
     })
     .optional(),
   /** Known bugs of the preset that no counterexample needs. Only in the output of --json, and not for `fixed`. */
@@ -258,6 +243,20 @@ export const huntJson = z.strictObject({
     )
     .optional(),
 });
+
+/** Reads the hunt.json of any version. It fills in the fields whose default depends on another field. */
+export const savedHuntJson = huntJson
+  .extend({
+    wallMsTotal: huntJson.shape.wallMsTotal.optional(),
+    changedRunFailure: z.enum(['old checkout', 'no difference']).optional(),
+  })
+  .transform(({ changedRunFailure, ...saved }): HuntJson => ({
+    ...saved,
+    ...(changedRunFailure === 'no difference' && { changedRunFailure }),
+    wallMsTotal: saved.wallMsTotal ?? saved.wallMs,
+    found: saved.found.map((each) => ({ build: saved.version, ...each })),
+    chunks: saved.chunks.map((each) => ({ build: saved.version, ...each })),
+  }));
 
 export type HuntJson = z.output<typeof huntJson>;
 export type CounterexampleJson = HuntJson['found'][number];

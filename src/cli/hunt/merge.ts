@@ -2,7 +2,6 @@
 
 import { hashString } from '../../base/hash.ts';
 import { makeTable, type Table } from '../../base/table.ts';
-import { VERSION } from '../../base/version.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { sumEffectCounts } from '../../search/effect/effect.ts';
 import { mergeAbortedRunGroups } from '../../search/hunt/aborted-runs.ts';
@@ -20,7 +19,7 @@ import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts'
 import { scriptKey } from './script-key.ts';
 
 /**
- * Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError
+ * Merges hunts of the same settings. A seed that occurs in several folders counts once. Throws InputError
  * if the hunts do not match.
  */
 export function mergeHunts(folders: readonly string[], flags: HuntFlags, terminal: Terminal): ExitCode {
@@ -34,9 +33,10 @@ export function mergeHunts(folders: readonly string[], flags: HuntFlags, termina
   for (const { folder, json } of read) {
     if (haveSameSettings(json, first.json)) continue;
     const [earlier, later] = first.json.strategy === DEFAULT_STRATEGY ? [json, first] : [first.json, { folder, json }];
-    const advice = differsOnlyInStrategy(earlier, later.json)
-      ? ` Repeat the hunt in ${later.folder} with --strategy ${earlier.strategy}.`
-      : '';
+    const advice =
+      findStrategy(earlier.strategy) !== null && differsOnlyInStrategy(earlier, later.json)
+        ? ` Repeat the hunt in ${later.folder} with --strategy ${earlier.strategy}.`
+        : '';
     throw new InputError(
       { file: folder, line: 0, column: 0 },
       `can't merge hunts with different settings. This one used ${describeHuntSettings(json)}, but ${first.folder} used ${describeHuntSettings(first.json)}.${advice}`,
@@ -74,51 +74,20 @@ function rejectHuntOptions({
   }
 }
 
-/**
- * Earlier versions in which every strategy gave a seed only runs that it still has, so their hunts can be merged and
- * resumed.
- */
-export const COMPATIBLE_VERSIONS: readonly string[] = [
-  '0.2.0',
-  '0.3.0',
-  '0.4.0',
-  '0.5.0',
-  '0.6.0',
-  '0.7.0',
-  '0.8.0',
-  '0.9.0',
-  '0.10.0',
-  '0.11.0',
-  '0.12.0',
-  '0.13.0',
-  '0.14.0',
-  '0.15.0',
-];
-
-/** Whether a seed means the same run in both hunts, so that they can be merged. */
+/** Whether both hunts search for the same thing, so that they can be merged. Their builds may differ. */
 export function haveSameSettings(one: HuntJson, other: HuntJson): boolean {
-  const settingsOf = (json: HuntJson): string =>
-    describeHuntSettings(COMPATIBLE_VERSIONS.includes(json.version) ? { ...json, version: VERSION } : json);
-  return settingsOf(one) === settingsOf(other);
+  return describeHuntSettings(one) === describeHuntSettings(other);
 }
 
 function differsOnlyInStrategy(one: HuntJson, other: HuntJson): boolean {
   return haveSameSettings(one, { ...other, strategy: one.strategy });
 }
 
-export function describeHuntSettings({
-  version,
-  preset,
-  mutations,
-  strategy,
-  properties,
-  given,
-  script,
-}: HuntJson): string {
+export function describeHuntSettings({ preset, mutations, strategy, properties, given, script }: HuntJson): string {
   const start =
     script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(scriptKey(script)) >>> 0}`;
   const ensemble = given === null ? start : `the ensemble ${JSON.stringify(given)}`;
-  return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
+  return `${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${strategy}, ${ensemble}`;
 }
 
 function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
@@ -135,7 +104,7 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     chunks.reduce((total, chunk) => total + chunk[what], 0);
   const seeds = combinedSeedRange(hunts);
   const besidesSearchMs = hunts.reduce(
-    (total, { wallMs, wallMsTotal = wallMs }) => total + Math.max(0, wallMsTotal - wallMs),
+    (total, { wallMs, wallMsTotal }) => total + Math.max(0, wallMsTotal - wallMs),
     0,
   );
 

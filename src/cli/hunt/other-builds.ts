@@ -13,7 +13,6 @@ export function runningBuildId(): string {
   return import.meta.url.endsWith('.ts') ? `${VERSION}-source` : currentBuildId();
 }
 
-/** Versions up to 0.10.0 recorded no build. */
 export function isFromThisBuild({ build }: Pick<SeedChunkJson, 'build'>): boolean {
   return build === runningBuildId();
 }

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';
 import { ensureWritableDirectory, replaceOutputFile } from '../io/output.ts';
 import { HUNT_FILE } from '../io/scenario-files.ts';
-import { huntJson, type CounterexampleJson, type HuntJson } from './json.ts';
+import { savedHuntJson, type CounterexampleJson, type HuntJson } from './json.ts';
 
 export interface HuntFolder {
   /**
@@ -125,7 +125,7 @@ function parseHuntJson(file: string, text: string): HuntJson {
     );
   }
 
-  const result = huntJson.safeParse(value);
+  const result = savedHuntJson.safeParse(value);
   if (result.success) return result.data;
 
   const [issue] = result.error.issues;

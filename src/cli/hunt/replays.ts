@@ -3,6 +3,7 @@
  * the change affected.
  */
 
+import { assert } from '../../base/assert.ts';
 import {
   observerWithoutRules,
   startChangedRunSearch,
@@ -25,9 +26,9 @@ export type ChangedRunJson = Pick<HuntJson, 'changedRun' | 'changedRunFailure'>;
 /** Records whether each counterexample has its violation in the other checkout too. */
 export async function replayCounterexamples(context: HuntContext): Promise<void> {
   const { found } = context.hunt;
-  const observe = found.length === 0 ? null : await openOtherObserver(context);
-  if (observe === null) return;
+  if (context.options.against === null || found.length === 0) return;
 
+  const observe = await openOtherObserver(context);
   for (const [i, each] of found.entries()) {
     // Some invariants are checked only if a scenario names them.
     const expect = [{ violates: each.property }];
@@ -47,7 +48,6 @@ export async function findChangedRun(context: HuntContext, terminal: Terminal): 
 
   const observeUnchanged =
     change.kind === 'edit' ? await openOtherObserver(context) : observerWithoutRules(settings, change);
-  if (observeUnchanged === null) return { changedRunFailure: 'old checkout' };
 
   const { steps, result } = startChangedRunSearch({
     settings,
@@ -83,8 +83,8 @@ export function bestChangedRun(hunts: readonly ChangedRunJson[]): ChangedRunJson
   return changedRunFailure === undefined ? {} : { changedRunFailure };
 }
 
-/** Returns null without `--against`, or if that checkout is too old. */
-async function openOtherObserver({ options, code }: HuntContext): Promise<ChangedRunOrder['observeUnchanged'] | null> {
-  const probe = options.against === null ? null : await loadProbe(options.against);
-  return (await probe?.openObserver?.(customMutationFiles(), code, options.settings.script ?? '')) ?? null;
+async function openOtherObserver({ options, code }: HuntContext): Promise<ChangedRunOrder['observeUnchanged']> {
+  assert(options.against !== null, 'only a hunt with --against replays runs in another checkout');
+  const probe = await loadProbe(options.against);
+  return probe.openObserver(customMutationFiles(), code, options.settings.script ?? '');
 }

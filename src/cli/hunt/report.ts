@@ -66,7 +66,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     checksLeases: !isApplicationHunt && checkedProperties(settings).includes('I-LEASE'),
     checksPremises: !isApplicationHunt && checkedProperties(settings).includes('I-PREM'),
     failsSteps: hasFailingWalks(settings),
-    disturbsFirstStart: isApplicationHunt && settings.skipsFirstStart !== true,
+    disturbsFirstStart: isApplicationHunt,
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
     ...(settings.script === undefined ? {} : { script: settings.script }),
     seeds,
@@ -74,6 +74,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     runs,
     events,
     wallMs: Math.round(hunt.wallMs),
+    wallMsTotal: Math.round(hunt.wallMs),
     undecided,
     coverage: coverage.size,
     ...talliesJsonOf(hunt.totals),
@@ -333,9 +334,7 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
   const events = json.events === 0 ? '' : `, ${formatCount(json.events)} events`;
   const lines = [
     ...(found.length === 0 ? [] : ['', ...effectLines(json, terminal)]),
-    colors.dim(
-      `${runsText(json.runs)}${extraRunsText(json)}${events} in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
-    ),
+    colors.dim(`${runsText(json.runs)}${extraRunsText(json)}${events} in ${tenthsText(json.wallMsTotal * 1000)}`),
     ...[
       ...nextSeedLines(json, request),
       ...(isDetailed(request) ? details : []),

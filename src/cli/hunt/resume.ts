@@ -11,20 +11,31 @@ import {
   type HuntCounterexample,
   type Hunt,
 } from '../../search/hunt/hunt-state.ts';
+import { APPLICATION_STRATEGY, findStrategy } from '../../search/strategies/strategy.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import { describeHuntSettings, haveSameSettings } from './merge.ts';
+
+/** Whether the saved hunt used a strategy that this version doesn't have. Any other one can continue it. */
+export function hasUnknownStrategy({ strategy }: HuntJson): boolean {
+  return strategy !== APPLICATION_STRATEGY && findStrategy(strategy) === null;
+}
+
+export function canResume(earlier: HuntJson, requested: HuntJson): boolean {
+  const { strategy } = hasUnknownStrategy(earlier) ? requested : earlier;
+  return haveSameSettings({ ...earlier, strategy }, requested);
+}
 
 /**
  * Restores `earlier` into `hunt`. `requested` is the report of the new hunt before its first run. Throws InputError if
  * the settings differ.
  */
 export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): void {
-  if (!haveSameSettings(earlier, requested)) {
+  if (!canResume(earlier, requested)) {
     const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}.`;
     throw new InputError({ file: '--resume', line: 0, column: 0 }, message);
   }
 
-  for (const chunk of earlier.chunks) restoreChunk(hunt, { build: earlier.version, ...chunk });
+  for (const chunk of earlier.chunks) restoreChunk(hunt, chunk);
   for (const state of earlier.states ?? []) hunt.totals.coverage.add(state);
   for (const situation of earlier.situations ?? []) hunt.totals.situations.add(situation);
   if (earlier.firstSync !== null) {
@@ -35,7 +46,7 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
 
   hunt.wallMs = earlier.wallMs;
   hunt.aborted = earlier.aborted;
-  for (const each of earlier.found.flatMap((saved) => restoreCounterexample({ build: earlier.version, ...saved }))) {
+  for (const each of earlier.found.flatMap(restoreCounterexample)) {
     // A merge may have brought in the chunk that it waited for, whose seeds won't run again.
     const isWaiting = each.isAheadOfTurn === true && !isSeedCounted(hunt, each.seed);
     if (isWaiting) hunt.ahead.push(each);
@@ -68,10 +79,7 @@ function restoreChunk(
   hunt.chunks.push({ settings: { ...hunt.order.settings, without }, first, last, build, wallMs, totals });
 }
 
-/**
- * Converts a saved counterexample, or drops it if its property is unknown. That happens only if the file was edited,
- * because the versions match.
- */
+/** Converts a saved counterexample, or drops it if its property is unknown, which happens only if the file was edited. */
 function restoreCounterexample({ property, ...rest }: CounterexampleJson): HuntCounterexample[] {
   const id = PROPERTY_IDS.find((known) => known === property);
   return id === undefined ? [] : [{ ...rest, property: id }];

@@ -27,7 +27,7 @@ import { bugArguments, huntCommandText, type HuntRequest } from './request.ts';
 
 type FindingJson = SweepFinding & Pick<CarriedCode, 'includesCode'> & { readonly file: string | null };
 
-/** The output of `hunt --sweep --json`. Fields may be added, but are never removed or changed. */
+/** The output of `hunt --sweep --json`. Fields may be added. */
 export interface SweepJson extends SweepSummary<FindingJson> {
   readonly formatVersion: 1;
   readonly scenario: string;

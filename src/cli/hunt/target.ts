@@ -17,7 +17,7 @@ import { selectSetting } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
-import { findResumedScenario } from './resumed-scenario.ts';
+import { findSavedBase } from './resumed-scenario.ts';
 
 export interface HuntTarget {
   /** The scenario's name in the commands that the report suggests. */
@@ -48,21 +48,16 @@ export async function readHuntTarget(
     );
   }
 
-  const current = await readScenarioOrExperiment(named, terminal);
-  const baseOf = (input: ScenarioInput): HuntBaseScenario => readBase(selectSetting(input, set), fromScript);
-  const resumed = saved === null ? null : await findResumedScenario(current, saved, baseOf, terminal);
-  if (saved === null || resumed === null) return checkTarget(named, selectSetting(current, set), flags, terminal);
+  const input = await readScenarioOrExperiment(named, terminal);
+  const target = await checkTarget(named, selectSetting(input, set), flags, terminal);
+  const base = saved === null || input.builtIn === undefined ? null : findSavedBase(target.base, saved, set);
+  if (base === null) return target;
 
-  const { input, hasChanged } = resumed;
-  if (hasChanged) {
-    terminal.err(
-      `${current.builtIn} has changed since this hunt began, so the hunt continues with the version that it ran.\n`,
-    );
-  }
-
-  const name = input === current ? named : (input.builtIn ?? named);
-  const target = await checkTarget(name, selectSetting(input, set), flags, terminal);
-  return saved.script === undefined ? target : { ...target, base: { ...target.base, script: saved.script } };
+  const part = base.script === undefined ? 'ensemble' : 'script';
+  terminal.err(
+    `${input.builtIn} differs from what this hunt began with, so the hunt continues with its saved ${part}.\n`,
+  );
+  return { ...target, base };
 }
 
 /** Returns what a hunt takes from a scenario: its whole script, or only its ensemble. */

@@ -68,8 +68,6 @@ function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: H
 
 function commandLine(named: string, preset: string, bugs: readonly string[]): string {
   // Neither a merged hunt nor a scenario's own code says which file a bug came from.
-  const bug = bugs.map((id) =>
-    isCustomMutation(id) && typeof findMutation(id)?.file !== 'string' ? 'YOUR_FILE' : id,
-  );
+  const bug = bugs.map((id) => (isCustomMutation(id) && typeof findMutation(id)?.file !== 'string' ? 'YOUR_FILE' : id));
   return `  ${huntCommandText({ named, bug, ...(preset !== 'fixed' && { preset }) })} --from-script`;
 }

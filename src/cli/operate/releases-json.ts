@@ -1,7 +1,4 @@
-/**
- * Schema of `zablab releases --json`: one object. Fields may be added without a new formatVersion. Fields are never
- * removed or changed.
- */
+/** Schema of `zablab releases --json`: one object. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
 

@@ -1,7 +1,4 @@
-/**
- * Schema of `zablab run --json`: one object. Fields may be added without a new formatVersion. Fields are never removed
- * or changed.
- */
+/** Schema of `zablab run --json`: one object. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
 import { exportBasis, exportMeasurements } from '../../experiment/json.ts';

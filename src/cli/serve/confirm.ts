@@ -233,12 +233,12 @@ function exitCodeOf(results: readonly FileResult[]): ExitCode {
 }
 
 /** Returns the real server's class path, after checking the flags before any work is done. */
-function checkFlags({ keep, record, jar }: ConfirmFlags): string {
-  if (keep !== undefined && existsSync(keep)) {
-    throw new InputError({ file: '--out', line: 0, column: 0 }, `${keep} already exists. Name a new directory.`);
+function checkFlags({ out, record, jar }: ConfirmFlags): string {
+  if (out !== undefined && existsSync(out)) {
+    throw new InputError({ file: '--out', line: 0, column: 0 }, `${out} already exists. Name a new directory.`);
   }
   if (record !== undefined) assertWritableFile('--record', record);
-  if (keep !== undefined) tryNewFolder(keep);
+  if (out !== undefined) tryNewFolder(out);
   return resolveClassPath(jar);
 }
 

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, symlinkSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
@@ -71,6 +71,9 @@ function defectiveBuild(): string {
     join(folder, 'src', 'cli', 'zablab.mjs'),
     `process.argv.push('--bug', 'ZOOKEEPER-4643');\nawait import('${launcher}');\n`,
   );
+  cpSync('dist/cli', join(folder, 'dist', 'cli'), { recursive: true });
+  cpSync('package.json', join(folder, 'package.json'));
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
 
   return folder;
 }

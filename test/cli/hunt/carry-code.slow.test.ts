@@ -68,7 +68,9 @@ test('shrink and explore say in their JSON that the code is included', async () 
   const file = join(newFolder(), 'mine.mjs');
   writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
   const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
-  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug-file', file, '--json'], { stdin: violation.repro })).out);
+  const shrunk = JSON.parse(
+    (await zablab(['shrink', '-', '--bug-file', file, '--json'], { stdin: violation.repro })).out,
+  );
   expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
 });
 
@@ -104,7 +106,7 @@ test('a rule that hangs during the search for harm ends it, and the broken rule 
   const { found, mutations } = JSON.parse(
     (await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out,
   );
-  const { settings } = parseHuntOptions({ mutate: mutations }, null);
+  const { settings } = parseHuntOptions({ bug: mutations }, null);
 
   // The command's own watchdog would wait for half a minute.
   const refined = await refineUntil(

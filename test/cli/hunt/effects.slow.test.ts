@@ -13,9 +13,6 @@ const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.include
 const jsonOf = async (...flags: string[]): Promise<HuntJson> =>
   huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
 
-/** With the default strategy, `--against` first tries a whole batch of walks in the other checkout. */
-const NO_WALKS = ['--strategy', 'varied'];
-
 function bugFile(code: string): string {
   const file = join(newFolder(), 'mine.mjs');
   writeFileSync(file, code);
@@ -103,12 +100,12 @@ test('the closing line gives the whole time', { tags: ['full'] }, async () => {
   const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
   const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
   expect(wallMsTotal).toBeGreaterThan(wallMs);
-  expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
+  expect(out).toContain(`events in ${tenthsText(wallMsTotal * 1000)}\n`);
 });
 
 test('--against is inconclusive for an edit that no run reaches', { tags: ['full'] }, async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-  const { code, out } = await hunt('--runs', '2', '--against', folder, ...NO_WALKS);
+  const { code, out } = await hunt('--runs', '2', '--against', folder);
   expect(code).toBe(0);
   expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
 
@@ -129,56 +126,9 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['full
 });
 
 test('--against says so if the other checkout has the edit too', async () => {
-  const { out } = await hunt('--runs', '1', '--against', '.', ...NO_WALKS);
+  const { out } = await hunt('--runs', '1', '--against', '.');
   expect(out).toContain('The checkout in . has the same code');
   expect(out).not.toContain('SCENARIO');
-});
-
-test(
-  "--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect",
-  { tags: ['full'] },
-  async () => {
-    const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-    const withoutWalks = `import { parentPort } from 'node:worker_threads';
-    parentPort.on('message', ({ settings }) => parentPort.postMessage({ hashes: [settings.strategy === 'walks' ? 'crash' : '1 1'] }));`;
-    writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutWalks);
-
-    const { out, err } = await hunt(
-      '--against',
-      folder,
-      '--seeds',
-      '33..33',
-      '--strategy',
-      'thorough',
-      '--no-shrink',
-      '--json',
-    );
-
-    expect(err).toContain("doesn't take walks");
-    expect(JSON.parse(out).rareStates).toHaveProperty('lasting run added');
-    expect(JSON.parse(out).rareStates).not.toHaveProperty('walks added');
-  },
-);
-
-test('--against leaves out failing steps if the other checkout has none', async () => {
-  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-  const ignoresSettings = `import { parentPort } from 'node:worker_threads';
-  parentPort.on('message', () => parentPort.postMessage({ hashes: ['1 1'] }));`;
-  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), ignoresSettings);
-
-  const { out, err } = await hunt(
-    '--against',
-    folder,
-    '--runs',
-    '1',
-    '--strategy',
-    'thorough',
-    '--no-shrink',
-    '--json',
-  );
-
-  expect(err).toContain("doesn't take walks that make a step fail");
-  expect(JSON.parse(out).failsSteps).toBe(false);
 });
 
 test("--against refuses a folder that can't repeat the runs", async () => {
@@ -186,19 +136,18 @@ test("--against refuses a folder that can't repeat the runs", async () => {
   const withoutHashes =
     "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutHashes);
-  expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/too\s+old/) });
-  const withOneStrategy = withoutHashes.replace(
-    '() => parentPort.postMessage({})',
-    '(task) => parentPort.postMessage({ hashes: [task.settings.strategy === "varied" ? "1 1" : "crash"] })',
-  );
+  expect(await hunt('--runs', '1', '--against', folder)).toMatchObject({
+    code: 2,
+    err: expect.stringMatching(/no\s+trace\s+hashes/),
+  });
 
-  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withOneStrategy);
-  const advice = expect.stringMatching(/--strategy\s+varied/);
-  expect(await hunt('--against', folder, '--strategy', 'thorough')).toMatchObject({ code: 2, err: advice });
+  writeFileSync(join(folder, 'src/cli/zablab.mjs'), "console.log('0.12.0');");
+  for (const command of [['hunt'], ['explain', 'basics/first-steps']]) {
+    expect(await zablab([...command, '--against', folder])).toMatchObject({
+      code: 2,
+      err: expect.stringMatching(/version\s+0\.12\.0[^]*git\s+worktree/),
+    });
+  }
 
-  // Commands from before `thorough` name no strategy.
-  const unnamed = await hunt('--against', folder, '--runs', '1', '--no-shrink', '--json');
-  expect(unnamed).toMatchObject({ code: 0, err: advice });
-  expect(JSON.parse(unnamed.out).strategy).toBe('varied');
   expect(await hunt('--against', newFolder())).toMatchObject({ code: 2, err: expect.stringContaining('zablab.mjs') });
 });

@@ -23,7 +23,7 @@ async function report(folder: string, change: (json: HuntJson) => Partial<HuntJs
   return (await zablab(['hunt', '--merge', copy, '--level', 'detail'])).out.replaceAll(/\s+/g, ' ');
 }
 
-const EARLY_ACK = '--bug ack-before-fsync --strategy all --seeds 500..520';
+const EARLY_ACK = '--bug ack-before-fsync --strategy mixed --seeds 500..520';
 
 const RULE_BREAKERS = [
   { bug: 'commit-with-minority', brokenRule: 'I-DUR', flags: '--bug commit-with-minority --runs 9' },
@@ -74,7 +74,7 @@ test("a hunt doesn't turn off a bug that only changes a seed's timing", async ()
   const folder = newFolder();
   const { found, chunks, missed } = await hunt(
     folder,
-    '--preset 3.9.4 --strategy all --seeds 941000015..941000016 --no-shrink',
+    '--preset 3.9.4 --strategy mixed --seeds 941000015..941000016 --no-shrink',
   );
 
   expect(found[0]?.mutations).toHaveLength(1);

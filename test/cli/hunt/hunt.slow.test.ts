@@ -30,7 +30,7 @@ test('hunt finds an injected bug, names the mutation, writes a shrunk file that 
     '--bug',
     'ZOOKEEPER-2845',
     '--strategy',
-    'all',
+    'mixed',
     '--json',
     '--out',
     out,

@@ -26,9 +26,8 @@ test('a hunt of a rewritten scenario resumes with its original command, and agai
   for (const runs of [6, 7]) {
     const { code, out, err } = await hunt(folder, 'apps/configuration', `--seeds 1..${runs} --resume`);
     expect(code, err).toBe(0);
-    expect(err).toContain('apps/configuration has changed since this hunt began');
+    expect(err).toContain('apps/configuration differs from what this hunt began with');
     expect(out + err).toContain('Seeds 1..6 ran on another build');
-    expect(out).not.toContain('hunt apps/configuration');
     expect(readHunt(folder)).toMatchObject({ script, runs });
   }
 });
@@ -45,14 +44,22 @@ test.for([
 test('a hunt that took only the ensemble of a rewritten scenario resumes with that ensemble', async () => {
   const folder = newFolder();
   await hunt(folder, 'earlier/live-ensemble-simple-timing', '--seeds 1..1');
-  const { given } = readHunt(folder);
+  const saved = readHunt(folder);
+  const resume = () => hunt(folder, 'basics/live-ensemble', '--seeds 1..2 --resume');
 
-  expect(await hunt(folder, 'basics/live-ensemble', '--seeds 1..1 --resume')).toMatchObject({ code: 0 });
-  expect(readHunt(folder).given).toEqual(given);
+  // Within one build, the scenario can't have been rewritten.
+  expect(await resume()).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
+
+  writeFileSync(
+    join(folder, 'hunt.json'),
+    JSON.stringify({ ...saved, chunks: [{ ...saved.chunks[0], build: '0.8.0' }] }),
+  );
+  expect(await resume()).toMatchObject({ code: 0, err: expect.stringContaining('its saved ensemble') });
+  expect(readHunt(folder)).toMatchObject({ given: saved.given, runs: 2 });
 });
 
 test.for([
-  ['apps/lock', '--resume'],
+  ['basics/live-ensemble', '--resume'],
   ['apps/configuration', '--resume --set compareZxids=false'],
   ['apps/configuration', '--resume --preset 3.9.5'],
 ])('it refuses to continue as %s %s', async ([named, flags]) => {

@@ -23,7 +23,7 @@ test('list --json prints every list in the documented shape', async () => {
 });
 
 test('every mutation has a title, symptom, and difficulty, and every unmodeled bug has a reason', async () => {
-  const { mutations = [], notModelled = [] } = await list('mutations');
+  const { mutations = [], notModelled = [] } = await list('bugs');
   for (const { id, title, symptom, difficulty } of mutations) {
     expect([id, title.length > 3, symptom.length > 20]).toEqual([id, true, true]);
     expect([1, 2, 3, 4]).toContain(difficulty);

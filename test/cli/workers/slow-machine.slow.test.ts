@@ -24,7 +24,7 @@ const freeze = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer
 async function orderFor(bug: string) {
   const { out } = await zablab(['hunt', '--bug', bug, '--runs', '32', '--jobs', '1', '--no-shrink', '--json']);
   const { found, mutations } = JSON.parse(out);
-  const { settings } = parseHuntOptions({ mutate: mutations }, null);
+  const { settings } = parseHuntOptions({ bug: mutations }, null);
   return { found: found[0], settings, minimizes: true, deadlineMs: Infinity };
 }
 

@@ -27,7 +27,10 @@ async function serve(dir: string, ensemble = '{ servers: 3 }') {
   const interrupt = new AbortController();
   const interrupted = new Promise<void>((resolve) => interrupt.signal.addEventListener('abort', () => resolve()));
   const terminal = memoryTerminal(printed, { interrupt: interrupted, stdin: `name: data\nensemble: ${ensemble}\n` });
-  const ended = runInTerminal(['serve', '-', '--port', '0', '--control-port', '0', '--fast-start', '--data', dir], terminal);
+  const ended = runInTerminal(
+    ['serve', '-', '--port', '0', '--control-port', '0', '--fast-start', '--data', dir],
+    terminal,
+  );
   const stop = (): Promise<number> => (interrupt.abort(), ended);
   onTestFinished(async () => void (await stop()));
   while (printed.out === '' && (await Promise.race([ended, pause(5, null)])) === null);

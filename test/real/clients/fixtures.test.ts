@@ -113,17 +113,6 @@ suite('kazoo', findKazoo(), (python) => {
     const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
     expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
   });
-
-  test("0.4.0's pytest fixture still works", async () => {
-    const project = createProject('test_queue.py');
-    copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
-    await expectHistory(
-      project,
-      await shell(project, `${python} -m pytest -q`),
-      'worker',
-      blockWith(GUIDE, 'orphaned'),
-    );
-  });
 });
 
 suite('pytest 9', findPytest9(), (python) => {
@@ -194,14 +183,6 @@ suite('Curator', findCurator(), () => {
 
     await shell(project, "sed -i 's/create()/create().orSetData()/' src/test/java/SweepTest.java");
     expect(await select('1,2')).toMatch(/every fault but lose-reply[^]* 2 tests successful[^]* 0 tests failed/);
-  });
-
-  test("0.4.0's JUnit extension still works", async () => {
-    const report = await runWith(
-      'test/kept/fixtures-0.4.0/ZablabExtension.java',
-      'test/real/clients/java/ExtensionTest.java',
-    );
-    expect(report).toMatch(/ 3 tests successful[^]* 0 tests failed/);
   });
 
   test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", async () => {

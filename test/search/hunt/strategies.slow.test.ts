@@ -1,14 +1,9 @@
-// The names of the hunting strategies, and recipes in their runs.
+// Single runs of the hunting strategies.
 
 import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
-import { makeHuntPlan, findStrategy } from '../../../src/search/strategies/strategy.ts';
-
-test('old strategy names map to their replacements', () => {
-  expect(['pct', 'delay', 'coverage', 'random'].map(findStrategy)).toEqual(['episodes', 'episodes', 'mixed', 'random']);
-  expect(['toString', 'episode', ''].map(findStrategy)).toEqual([null, null, null]);
-});
+import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 
 test('a run with recipes passes I-MUTEX, I-RECIPE, and I-LIVE, even if a lock is still held', () => {
   const { properties, violations } = runHuntPlan(makeHuntPlan('episodes', '10'), BUG_FREE_DECISIONS);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { checkedProperties, runSeedRange } from '../../../src/search/hunt/campaign.ts';
-import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { huntedProperties, runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { decisionsForBugs } from '../../../src/search/hunt/required-mutations.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
@@ -16,9 +16,8 @@ test('a crash probe finds a bug that its run alone misses, and the counterexampl
   const settings = {
     ...selection,
     strategy: 'dense',
-    properties: [],
+    properties: huntedProperties('none').filter((id) => id !== 'I-SPEC'),
     ensemble: null,
-    skipsSpecification: true,
   } as const;
 
   const [ran] = runSeedRange(settings, 11, 11);

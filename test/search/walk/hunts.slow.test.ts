@@ -31,7 +31,6 @@ test('the default adds failing steps wherever it walks, and `walks` at every fou
   expect(failing({ ...FIXED, strategy: 'thorough' })).toEqual([33, 69, 105]);
   expect(failing(FIXED).slice(0, 3)).toEqual([1, 5, 9]);
   expect(listWalkKinds(FIXED, 33)).toEqual(['interrupting', 'failing']);
-  expect(listWalkKinds({ ...FIXED, skipsFailingSteps: true }, 33)).toEqual(['interrupting']);
 });
 
 test.for([
@@ -59,7 +58,7 @@ test("a violation in a seed's earlier runs is reported as it was without walks",
   const settings: HuntSettings = { ...FIXED, strategy: 'thorough', mutations: ['commit-with-minority'] };
   const { find } = makeSeedRunner(settings)(33);
   expect(find).not.toBeNull();
-  expect(find).toEqual(makeSeedRunner({ ...settings, skipsWalks: true })(33).find);
+  expect(find).toEqual(makeSeedRunner({ ...settings, strategy: 'varied' })(33).find);
 });
 
 test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', async () => {
@@ -69,8 +68,6 @@ test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walke
     strategy: 'thorough',
     runs: 2,
     rareStates: { 'walks added': 1 },
-    failsSteps: false,
-    checksPremises: false,
   };
 
   expect(await huntJson('--seeds 32..33 --resume --out', folder)).toMatchObject(expected);

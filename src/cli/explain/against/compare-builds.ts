@@ -19,28 +19,29 @@ import type { BuildComparisonJson, DifferingFieldJson } from '../explain-json.ts
 import { findExecutedEdits, readSourceLines, type SourceEdit } from './changed-code.ts';
 import { nullOnInternalError } from './crash.ts';
 import { describeEvent, findDifferingEvent } from './differing-event.ts';
-import type { OtherBuildRun, OtherBuildInput } from './other-build.ts';
+import { againstError, type OtherBuildRun, type OtherBuildInput } from './other-build.ts';
 import type { observeInput, openObserver, Probe, ProbeFlags, probesOf, Target, Watched } from './probe.ts';
 
 interface Build {
   readonly folder: string;
-  /** Starts a new run to inspect. Null if the build is too old to include probe.ts. */
-  readonly start: (() => Probe) | null;
-  /** Null if the build is too old to report what its clients saw. */
-  readonly observation: RunObservation | null;
+  /** Starts a new run to inspect. */
+  readonly start: () => Probe;
+  /** What its clients saw. */
+  readonly observation: RunObservation;
 }
 
-/** The exports of probe.ts. Those that are optional came later. */
+/** The exports of probe.ts. */
 interface ProbeModule {
   readonly probesOf: typeof probesOf;
-  readonly observeInput?: typeof observeInput;
-  readonly openObserver?: typeof openObserver;
+  readonly observeInput: typeof observeInput;
+  readonly openObserver: typeof openObserver;
 }
 
-/** Returns null if the build is too old to include probe.ts. */
-export async function loadProbe(folder: string): Promise<ProbeModule | null> {
+/** Throws InputError if the build's bundle is incomplete. */
+export async function loadProbe(folder: string): Promise<ProbeModule> {
   const path = join(resolve(folder), 'dist', 'cli', 'probe.js');
-  return existsSync(path) ? ((await import(pathToFileURL(path).href)) as ProbeModule) : null;
+  if (!existsSync(path)) throw againstError(`"${folder}" has no dist/cli/probe.js. Run \`npm run build\` there.`);
+  return (await import(pathToFileURL(path).href)) as ProbeModule;
 }
 
 export type BuildPair = readonly [here: Build, there: Build];
@@ -55,8 +56,8 @@ export async function loadBuilds(
   const flags: ProbeFlags = { ...choices, ...(bug !== undefined && { mutate: bug }) };
   const load = async (folder: string): Promise<Build> => {
     const probe = await loadProbe(folder);
-    const start = (await probe?.probesOf(named, flags, quiet)) ?? null;
-    return { folder, start, observation: (await probe?.observeInput?.(named, flags, quiet)) ?? null };
+    const start = await probe.probesOf(named, flags, quiet);
+    return { folder, start, observation: await probe.observeInput(named, flags, quiet) };
   };
   return [await load(packageFolder), await load(other)];
 }
@@ -84,7 +85,7 @@ export function compareBuilds(
     here: found?.here ?? null,
     there: found?.there ?? null,
     field: found === null || found.field === null || inEvent === null ? null : fieldJson(found.field, inEvent),
-    comparesState: builds.every(({ start }) => start !== null),
+    comparesState: true,
     state:
       state === null || inState === null
         ? null
@@ -95,7 +96,7 @@ export function compareBuilds(
             field: fieldJson(state.field, inState),
           },
     changedCode: [...new Map(edits.map((edit) => [JSON.stringify(edit), edit])).values()],
-    client: mine === null || theirs === null ? null : findClientDifference(mine, theirs),
+    client: findClientDifference(mine, theirs),
     violatedHere: result?.properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : [])) ?? [],
     violatedThere: other.violated,
     crashedHere: result === null,
@@ -112,7 +113,6 @@ interface DifferingState {
 
 /** Runs both builds in lockstep through event `last`, and compares the parts that each event touches. */
 function findDifferingState([here, there]: BuildPair, last: number): DifferingState | null {
-  if (here.start === null || there.start === null) return null;
   const mine = here.start();
   const theirs = there.start();
   for (let event = 1; event <= last && mine.advance(1) && theirs.advance(1); event++) {
@@ -151,8 +151,8 @@ interface EventTrace extends Pick<DifferingFieldJson, 'writtenHere' | 'writtenTh
  */
 function traceEvent(builds: BuildPair, event: number, target: Target | null): EventTrace {
   const watch = ({ folder, start }: Build): Watched & { readonly folder: string } => {
-    const probe = start?.();
-    if (probe?.advance(event - 1) !== true) return { folder, stack: [], functions: [] };
+    const probe = start();
+    if (!probe.advance(event - 1)) return { folder, stack: [], functions: [] };
     const { stack, functions } = probe.watch(target ?? { effectAfter: 0 });
     return { folder, stack: target === null ? [] : stack, functions };
   };

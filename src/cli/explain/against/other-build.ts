@@ -1,14 +1,16 @@
-/** Runs a scenario with the command of another Zablab build, which also brings that build's bundle up to date. */
+/** Runs a scenario with the command of another Zablab build. */
 
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { z } from 'zod';
 import { escapeControlChars } from '../../../base/text.ts';
+import { predates } from '../../../base/version.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { EXIT_CODE } from '../../io/exit-code.ts';
 import type { RunFlags } from '../../io/run-options.ts';
@@ -44,7 +46,7 @@ export async function runInOtherBuild(
   terminal: Terminal,
 ): Promise<OtherBuildRun | null> {
   const { seed, preset, bug = [] } = choices;
-  const launcher = findLauncher(folder);
+  const launcher = await prepareOtherBuild(folder);
   const home = mkdtempSync(join(tmpdir(), 'zablab-'));
   try {
     const trace = join(home, 'trace.ndjson');
@@ -70,9 +72,7 @@ export async function runInOtherBuild(
     if (status === EXIT_CODE.bug && events.length > 0) return { folder, events, violated: [], crashed: true };
 
     if ((status !== 0 && status !== 1) || stdout === '') {
-      throw againstError(
-        `The build in "${folder}" can't run this scenario: ${escapeControlChars(stderr.trim().replace(/\s*\n\s*/g, ' '))}`,
-      );
+      throw againstError(`The build in "${folder}" can't run this scenario: ${oneLine(stderr)}`);
     }
 
     const { properties } = verdict.parse(JSON.parse(stdout));
@@ -83,13 +83,35 @@ export async function runInOtherBuild(
   }
 }
 
-/** Returns the path of another build's command. Throws InputError if the folder has none. */
-export function findLauncher(folder: string): string {
+/** The first version that has everything a comparison uses. */
+const OLDEST_COMPARABLE = '0.13.0';
+
+/**
+ * Brings another build's bundle up to date, as any of its commands does, and returns the path of its command. Throws
+ * InputError if the folder has no build that this one can be compared with.
+ */
+export async function prepareOtherBuild(folder: string): Promise<string> {
   const launcher = join(resolve(folder), 'src', 'cli', 'zablab.mjs');
-  if (existsSync(launcher)) return launcher;
+  if (!existsSync(launcher)) {
+    throw againstError(
+      `"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`,
+    );
+  }
+
+  const { stdout } = await promisify(execFile)(process.execPath, [launcher, '--version']).catch((error: unknown) => {
+    throw againstError(`The build in "${folder}" doesn't start. ${oneLine(error)}`);
+  });
+
+  const version = oneLine(stdout);
+  if (!predates(version, OLDEST_COMPARABLE)) return launcher;
   throw againstError(
-    `"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`,
+    `The build in "${folder}" has version ${version}, but a comparison needs ${OLDEST_COMPARABLE} or later. Use the commit that you edited: git worktree add ../before HEAD`,
   );
+}
+
+/** Returns another build's output or error as one line that's safe to print. */
+export function oneLine(said: unknown): string {
+  return escapeControlChars((said instanceof Error ? said.message : String(said)).trim().replace(/\s*\n\s*/g, ' '));
 }
 
 export function againstError(message: string): InputError {

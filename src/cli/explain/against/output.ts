@@ -12,14 +12,13 @@ const EDIT_LINES_MAX = 8;
 const VALUE_MAX = 120;
 
 export function formatBuildComparison(against: BuildComparisonJson): string {
-  const { folder, state, comparesState, violatedHere, violatedThere, crashedHere, crashedThere } = against;
+  const { folder, state, violatedHere, violatedThere, crashedHere, crashedThere } = against;
   const { outcome, violated } = DIFFERENCE_TEXT;
   const paragraphs = [
     state === null ? eventLines(against) : stateLines(folder, state),
     editLines(against),
     state === null ? [] : laterLines(against),
     against.client === null ? [] : differenceLines(against.client, [WORDS.here, WORDS.there]),
-    comparesState ? [] : [WORDS.tooOld(folder)],
     [
       `${outcome}:`,
       ...labelByBuild(
@@ -43,14 +42,13 @@ function stateLines(
     ...eventSides(happens, happens),
     WORDS.field(WORDS.inPart(field.path, part)),
     ...fieldValueLines(field),
-    ...writerLines(field, true),
+    ...writerLines(field),
   ];
 }
 
-function eventLines({ folder, comparesState, event, atUs, here, there, field }: BuildComparisonJson): string[] {
+function eventLines({ folder, event, atUs, here, there, field }: BuildComparisonJson): string[] {
   if (event === null) return [WORDS.same(folder)];
-  const details =
-    field === null ? [] : [WORDS.field(field.path), ...fieldValueLines(field), ...writerLines(field, comparesState)];
+  const details = field === null ? [] : [WORDS.field(field.path), ...fieldValueLines(field), ...writerLines(field)];
   return [WORDS.differs(folder, event, shortTimeText(atUs ?? 0)), ...eventSides(here, there), ...details];
 }
 
@@ -69,12 +67,9 @@ function fieldValueLines({ path, here, there }: DifferingFieldJson): string[] {
   return labelByBuild([valueText(path, here, there)], [valueText(path, there, here)]);
 }
 
-function writerLines({ writtenHere, writtenThere }: DifferingFieldJson, isThereKnown: boolean): string[] {
+function writerLines({ writtenHere, writtenThere }: DifferingFieldJson): string[] {
   if (writtenHere.length + writtenThere.length === 0) return [];
-  return [
-    WORDS.writtenBy,
-    ...labelByBuild(stackLines(writtenHere), isThereKnown ? stackLines(writtenThere) : [WORDS.unknown]),
-  ];
+  return [WORDS.writtenBy, ...labelByBuild(stackLines(writtenHere), stackLines(writtenThere))];
 }
 
 function stackLines([writer, ...callers]: DifferingFieldJson['writtenHere']): string[] {
