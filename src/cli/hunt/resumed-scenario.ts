@@ -21,9 +21,8 @@ export function findSavedBase(
   if (saved.chunks.every(isFromThisBuild)) return null;
 
   if (current.script !== undefined) {
-    if (script === undefined || scriptKey(script) === scriptKey(current.script) || changesOption(script, set))
-      return null;
-    return { preset, mutations, ensemble: null, script };
+    if (script === undefined || changesOption(script, set)) return null;
+    return scriptKey(script) === scriptKey(current.script) ? null : { preset, mutations, ensemble: null, script };
   }
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
