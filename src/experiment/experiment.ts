@@ -195,7 +195,7 @@ export function describeRun(experiment: Experiment, { setting, seed }: RunKey): 
 }
 
 /** Whether it measures one command of a workload's list. Only a whole workload has an outage. */
-export function isCommandMeasurement({ units }: Pick<Experiment, 'units'>, name: string): boolean {
+function isCommandMeasurement({ units }: Pick<Experiment, 'units'>, name: string): boolean {
   return /^\S+\.[\w-]+ \w+$/.test(name) && !units.has(name.replace(/\S+$/, 'outage'));
 }
 

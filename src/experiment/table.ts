@@ -3,12 +3,11 @@
 import { formatCsvRows } from '../base/csv.ts';
 import { formatCount, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
-import { readsMetric } from '../scenario/metric-readings.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
 import { formatMeasurement, withNotes, type MeasurementUnit } from '../text/measurements.ts';
 import { describeSeeds } from './describe-runs.ts';
 import { listUnmet } from './endings.ts';
-import { countRuns, isCommandMeasurement, settingAt, type Experiment } from './experiment.ts';
+import { countRuns, settingAt, type Experiment } from './experiment.ts';
 import { findMeasurement, hasPassed, listNotFinal, type RunOutcome } from './outcome.ts';
 import {
   computeSpread,
@@ -21,8 +20,6 @@ import {
 } from './summary.ts';
 
 const UNMET_COLUMNS_MAX = 3;
-/** The measurements of a workload whose CSV columns have been released. Don't add to them. */
-const RELEASED_MEASURE = /^(\S+) (?:throughput|p50|p99|outage|errors|expired|confirmed|failed|unknown|lost)$/;
 
 /** Describes the size, such as `6 settings, seeds 1 to 20`. */
 export function describeSize({ experiment, runs, isComplete }: Summary): string {
@@ -83,19 +80,13 @@ const CSV_UNITS: Readonly<Record<MeasurementUnit, string>> = { us: ' (ms)', 'per
 export function formatCsv(summary: Summary): string {
   const { experiment, runs } = summary;
   const names = listMeasurements(summary);
-
-  // Programs read columns by position, so new ones come last.
-  const isNew = (name: string): number =>
-    Number(!RELEASED_MEASURE.test(name) || !isCommandMeasurement(experiment, name));
-  const late = names.filter((name) => !comesBeforeVerdict(experiment, name)).toSorted((a, b) => isNew(a) - isNew(b));
-  const early = names.filter((name) => !late.includes(name));
   const titleOf = (name: string): string => name + CSV_UNITS[findUnit(summary, name)];
   const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names', 'warnings', 'not final'];
-  const header = [...variableNames(experiment), 'seed', ...early.map(titleOf), ...verdict, ...late.map(titleOf)];
+  const header = [...variableNames(experiment), 'seed', ...names.map(titleOf), ...verdict];
   const body = runs.map((run) => [
     ...settingAt(experiment, run.setting).values,
     run.seed,
-    ...early.map((name) => formatCsvCell(run, name)),
+    ...names.map((name) => formatCsvCell(run, name)),
     String(hasPassed(run)),
     [...run.unmet, ...run.violated, ...(run.crash === null ? [] : [run.crash])].join('; '),
     run.traceHash,
@@ -109,7 +100,6 @@ export function formatCsv(summary: Summary): string {
       .join('; '),
     run.warnings.map(({ text }) => text).join('; '),
     listNotFinal(run.measurements).join('; '),
-    ...late.map((name) => formatCsvCell(run, name)),
   ]);
 
   return formatCsvRows([header, ...body]);
@@ -123,14 +113,6 @@ export function listMeasurements({ experiment }: Summary): string[] {
 /** Converts a value for CSV and JSON, where times are in milliseconds. */
 export function exportValue(unit: MeasurementUnit, value: number): number {
   return Math.round(unit === 'us' ? value : value * 1000) / 1000;
-}
-
-function comesBeforeVerdict(experiment: Experiment, name: string): boolean {
-  const [, workload] = RELEASED_MEASURE.exec(name) ?? [];
-  if (workload === undefined) return !name.includes(' ') || (/^\S+ (?:has )?\w+$/.test(name) && readsMetric(name));
-  return isCommandMeasurement(experiment, name)
-    ? experiment.shown.includes(name)
-    : experiment.units.has(`${workload} outage`);
 }
 
 /** A setting without a failure may not have that line at all, so its cell doesn't say "met". */

@@ -88,6 +88,6 @@ export class ArmedFaults {
       queueMicrotask(() => void fire().catch((error: unknown) => report(`failed: ${String(error)}`)));
     });
 
-    return { did: [`${name} is armed`], missed: [], applied: true, bit: true, already: false };
+    return { did: [`${name} is armed`], missed: [], applied: true, already: false };
   }
 }

@@ -148,8 +148,6 @@ export interface Done {
   readonly did: readonly string[];
   /** Whether anything changed. */
   readonly applied: boolean;
-  /** @deprecated Use `applied`, which has the same value. */
-  readonly bit: boolean;
   /** Whether nothing changed because the requested state already existed. */
   readonly already: boolean;
   /** For scripts: conditions that were not met in time, and lines without a target. */

@@ -70,7 +70,7 @@ export async function playScript(
     }
   }
 
-  return { did, missed, applied: isApplied, bit: isApplied, already: isAlready && missed.length === 0 };
+  return { did, missed, applied: isApplied, already: isAlready && missed.length === 0 };
 }
 
 const NO_TARGET_SUFFIX = ' right now';

@@ -327,7 +327,7 @@ function scriptControls(
       const plain = line.includes('after') ? readYaml(line, 'control').plain : null;
       if (isRecord(plain) && 'after' in plain && 'do' in plain) return armed.armTrigger(plain, prepare);
       const { did, applied, already } = live.run(line, 'control');
-      return { did, applied, bit: applied, already, missed: [] };
+      return { did, applied, already, missed: [] };
     },
     play: (text, { file = 'control', signal, onDid } = {}) =>
       playScript(gateway, live, {

@@ -19,9 +19,6 @@ import { Watchers } from './client/watchers.ts';
 import { rememberFailedCall } from './failed-call.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { Client, CreateOptions, Data, MultiResult, MultiStep, Stat, Watcher } from './simulate-types.d.ts';
-import { startWithoutOptions } from './start-program.ts';
-
-type Method = (...args: unknown[]) => unknown;
 
 /** Maps ZooKeeper's client states to the simpler connection states that kazoo, the Python client, uses. */
 const STATES: Readonly<Record<Client['state'], ConnectionState>> = {
@@ -44,8 +41,6 @@ export class ProgramClient implements Client {
   /** Whether `close` was called since the last `open`. */
   #isClosing = false;
   readonly #programs: (() => unknown)[] = [];
-  /** Counts the calls of its methods, so that a program starts again only if it has had no effect. */
-  #calls = 0;
 
   constructor(runtime: ProgramRuntime, name: string, node: number) {
     this.#runtime = runtime;
@@ -56,16 +51,9 @@ export class ProgramClient implements Client {
     // Programs may destructure their client.
     for (const [key, member] of Object.entries(Object.getOwnPropertyDescriptors(ProgramClient.prototype))) {
       if (key !== 'constructor' && typeof member.value === 'function') {
-        Object.defineProperty(this, key, { ...member, value: this.#bind(member.value as Method) });
+        Object.defineProperty(this, key, { ...member, value: (member.value as () => unknown).bind(this) });
       }
     }
-  }
-
-  #bind(method: Method): Method {
-    return (...args) => {
-      this.#calls += 1;
-      return method.apply(this, args);
-    };
   }
 
   get state(): Client['state'] {
@@ -150,10 +138,8 @@ export class ProgramClient implements Client {
 
   program<Options>(main: (client: Client, options: Options) => unknown, options?: Options): void {
     checkFunctionArgument('program', main);
-    const start = (): unknown =>
-      options === undefined || options === null
-        ? startWithoutOptions<Client>(main, this, () => this.#calls)
-        : main(this, options);
+    // `length` doesn't count a parameter with a default value, which keeps that value.
+    const start = (): unknown => main(this, (options ?? (main.length < 2 ? undefined : {})) as Options);
 
     this.#programs.push(start);
     this.#runtime.clientsWithPrograms.add(this.name);

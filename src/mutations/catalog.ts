@@ -321,14 +321,14 @@ export const MUTATIONS: readonly Mutation[] = [
 ];
 
 /**
- * Finds a built-in mutation by ID, slug, or catalog code (such as `A3`), ignoring case, or a user-defined one by name.
+ * Finds a built-in mutation by ID, slug, or issue, ignoring case, or a user-defined one by name.
  * Null if there is none.
  */
 export function findMutation(name: string): Mutation | null {
   const wanted = name.toLowerCase();
   return (
-    MUTATIONS.find(({ id, slug, letter, issues }) =>
-      [id, slug, letter, ...issues.map((n) => `zookeeper-${n}`)].some((known) => known.toLowerCase() === wanted),
+    MUTATIONS.find(({ id, slug, issues }) =>
+      [id, slug, ...issues.map((n) => `zookeeper-${n}`)].some((known) => known.toLowerCase() === wanted),
     ) ?? findCustomMutation(name)
   );
 }

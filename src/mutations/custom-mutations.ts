@@ -46,7 +46,6 @@ export function addCustomMutation(
   const own = {
     id: named,
     slug: id,
-    letter: named,
     issues: [],
     edits,
     properties: [],

@@ -70,12 +70,6 @@ export interface Mutation {
   /** `ZOOKEEPER-` with the number of the first issue, otherwise the slug. */
   readonly id: string;
   readonly slug: string;
-  /**
-   * The mutation's code in the bug catalog, such as `A3`. A new bug takes the next unused number for its subject:
-   * synchronization (A), logs and snapshots (B), epochs and elections (C), sessions (D), fuzzy snapshots (E), requests,
-   * watches, and clients (F), reconfiguration (G), other bugs (H), or teaching (T).
-   */
-  readonly letter: string;
   /** Numbers of other ZooKeeper issues about the same bug. */
   readonly issues: readonly number[];
   readonly edits: readonly DecisionEdit[];

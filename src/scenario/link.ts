@@ -6,11 +6,11 @@
  * hold that text instead. `do` holds packed clicks. `seed`, `preset`, `mutate`, `mode` and `until` override the head of
  * the file.
  *
- * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events.
- * `lesson` is the position in a lesson. `at` is the clock's time if it's after the event's, and `head` is a later event
- * that the run has reached. `by` lists the clicks that were made by hand and the periods of chaos, as in
- * `0.1.4000000-9000000`. `own=1` says that the user wrote or opened the scenario, so that the page judges its `expect`
- * with the clicks.
+ * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events. `step`
+ * is the position in a lesson, and so is `lesson` in older links, with other numbers. `at` is the clock's time if it's
+ * after the event's, and `head` is a later event that the run has reached. `by` lists the clicks that were made by hand
+ * and the periods of chaos, as in `0.1.4000000-9000000`. `own=1` says that the user wrote or opened the scenario, so
+ * that the page judges its `expect` with the clicks.
  *
  * Packed text is base64url of UTF-8, usually after a raw deflate. The caller must unpack it, because browsers inflate
  * asynchronously and this layer is synchronous.
@@ -21,8 +21,10 @@ import { hashString } from '../base/hash.ts';
 import { truncateText } from '../base/text.ts';
 import type { ManualAction, ActionOrigins } from './click.ts';
 import { findDivergence, type Divergence } from './divergence.ts';
+import { replaceBugCodes } from './former/bug-codes.ts';
+import { convertLessonField } from './former/lesson-steps.ts';
+import { resolveLinkedName } from './former/linked-texts.ts';
 import { InputError } from './input-error.ts';
-import { resolveLinkedName } from './legacy-names.ts';
 
 /** Version of the link format. Raise it when older versions would misread new links. */
 const FORMAT = 1;
@@ -45,6 +47,7 @@ const FIELDS = [
   'head',
   'by',
   'own',
+  'step',
   'lesson',
   'do',
 ] as const;
@@ -118,12 +121,13 @@ export function readPackedLink(fragment: string): PackedLink | null {
     throw invalidLinkError(`its seed has ${seed.length} characters, but the limit is ${SEED_MAX}`, isChanged);
   }
 
+  const scenario = parseScenarioField(fields, engine, isChanged);
   const hash = fields.get('h')?.[0] ?? null;
   const time = parseNumberField(fields, 'at', isChanged);
   const head = parseNumberField(fields, 'head', isChanged);
   return {
     engine,
-    scenario: parseScenarioField(fields, engine, isChanged),
+    scenario,
     choices: parseOverrides(fields),
     event: parseNumberField(fields, 'e', isChanged),
     ...(time !== null && { time }),
@@ -132,7 +136,7 @@ export function readPackedLink(fragment: string): PackedLink | null {
     ...(fields.get('own')?.[0] === '1' && { isOwn: true }),
     hash: hash !== null && /^[0-9a-f]{16}$/.test(hash) ? hash : null,
     marks: (fields.get('m')?.[0] ?? '').match(/[0-9a-f]{4}/g) ?? [],
-    lesson: fields.get('lesson')?.[0] ?? null,
+    lesson: parseStepField(fields, 'name' in scenario ? scenario.name : null),
     clicks: fields.get('do')?.[0] ?? null,
     isChanged,
     unknownFields: [...fields.keys()].filter((key) => key !== '' && !FIELDS.some((field) => field === key)),
@@ -191,7 +195,7 @@ export function formatLinkFragment(
     ['head', link.head?.toString()],
     ['by', origins && [...origins.own, ...origins.chaos.map((period) => period.join('-'))].join('.')],
     ['own', link.isOwn === true ? '1' : null],
-    ['lesson', encoded(lesson ?? undefined)],
+    ['step', encoded(lesson ?? undefined)],
     ['do', packed.clicks],
   ];
 
@@ -234,7 +238,7 @@ function encoded(text: string | undefined): string | null {
 
 /** The checksum leaves out the position in a lesson, so that people can edit it. Older links include it. */
 function withoutLesson(rest: string): string {
-  return rest.replace(/&lesson=[^&]*/, '');
+  return rest.replace(/&(?:step|lesson)=[^&]*/, '');
 }
 
 function computeChecksum(rest: string): string {
@@ -294,6 +298,11 @@ function parseScenarioField(fields: Fields, engine: string | null, isChanged: bo
   return scenario.startsWith('~') ? { packed: scenario.slice(1) } : { name: resolveLinkedName(scenario, engine) };
 }
 
+function parseStepField(fields: Fields, id: string | null): string | null {
+  const older = fields.get('lesson')?.[0];
+  return fields.get('step')?.[0] ?? (older === undefined ? null : convertLessonField(older, id));
+}
+
 function parseOverrides(fields: Fields): LinkOverrides {
   // Trims the values. An accidental space after a seed would silently select another run.
   const [seed, preset, mode, until] = ['seed', 'preset', 'mode', 'until'].map((key) => fields.get(key)?.[0]?.trim());
@@ -303,7 +312,7 @@ function parseOverrides(fields: Fields): LinkOverrides {
     ...(preset === undefined ? {} : { preset }),
     ...(mode === undefined ? {} : { mode }),
     ...(until === undefined ? {} : { until }),
-    ...(mutate === undefined ? {} : { mutate: mutate.flatMap((ids) => ids.split(',')) }),
+    ...(mutate === undefined ? {} : { mutate: replaceBugCodes(mutate.flatMap((ids) => ids.split(','))) }),
   };
 }
 

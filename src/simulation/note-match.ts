@@ -34,12 +34,6 @@ export function matchesNote(wanted: NoteMatch, note: EventNote, ensemble: Ensemb
   return true;
 }
 
-/** Former names of operands, which older scenarios use. */
-const LEGACY_OPERAND_NAMES = new Map([
-  ['bit', 'applied'],
-  ['told', 'output'],
-]);
-
 /** Whether one operand has the expected value. */
 function matchesOperand(
   key: string,
@@ -49,7 +43,7 @@ function matchesOperand(
   bindings: NameBindings,
 ): boolean {
   const name = key.slice(key.lastIndexOf('.') + 1);
-  const found = operandOf(note, operandPath(key));
+  const found = operandOf(note, key.split('.'));
   if (found === undefined) return false;
   if (operandText(name, found) === value) return true;
   if (value.startsWith('/') && typeof found === 'string') return matchesPath(value, found);
@@ -66,11 +60,6 @@ function matchesOperand(
 export function namesNodes(key: string): boolean {
   const name = key.slice(key.lastIndexOf('.') + 1);
   return SID_OPERANDS.includes(name) || NODE_OPERANDS.includes(name);
-}
-
-export function operandPath(key: string): string[] {
-  const [first = '', ...inner] = key.split('.');
-  return [LEGACY_OPERAND_NAMES.get(first) ?? first, ...inner];
 }
 
 export function operandOf(root: unknown, path: readonly string[]): unknown {

@@ -3,11 +3,9 @@
  * input, effect, notes and cause. `at` is virtual microseconds, and `node` an index into the first line's `nodes`.
  */
 
-import type { EventNote } from '../actions/note.ts';
 import { traceEventOf } from '../actions/trace-event.ts';
 import { threadName } from '../kernel/enabled-events.ts';
 import type { EventRecord } from '../kernel/world.ts';
-import type { OutputLine } from '../zookeeper/client/sequence.ts';
 import type { Run } from './run-scenario.ts';
 
 export function formatTraceHeader({ scenario, seed, preset, mutations, mode, ensemble }: Run): string {
@@ -26,15 +24,7 @@ export function formatTraceHeader({ scenario, seed, preset, mutations, mode, ens
 export function formatTraceLine({ ensemble }: Run, record: EventRecord): string {
   const { id, at, node, thread, notes, ...rest } = traceEventOf(record);
   const name = node === -1 || thread === -1 ? null : threadName(ensemble.world, node, thread);
-  return lineOf({ id, at, node, thread: name, ...rest, notes: notes.map(withLegacyFields) });
-}
-
-/** Adds the former names of two fields, for existing readers of traces: `bit` for `applied`, and `told` for `output`. */
-function withLegacyFields(
-  note: EventNote,
-): EventNote & { readonly bit?: boolean; readonly told?: readonly OutputLine[] } {
-  if (note.type === 'acted') return { ...note, bit: note.applied };
-  return note.type === 'client-sequence-done' ? { ...note, told: note.output } : note;
+  return lineOf({ id, at, node, thread: name, ...rest, notes });
 }
 
 function lineOf(value: unknown): string {

@@ -3,7 +3,6 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { toStoredStep } from '../../web/store/released-steps.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { CLIENT_ACTIONS, SERVER_ACTIONS, SUBMENUS } from '../../web/text/menus.ts';
 import { LINK_MENU_TEXT } from '../../web/text/network.ts';
@@ -130,7 +129,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test.for(SAMPLE)("step $step of $id is solved with the page's controls", async (challenge) => {
     const { id, step } = challenge;
-    const page = await bench.openFast(`#s=${id}&lesson=${toStoredStep(id, step)}`, { reducedMotion: 'reduce' });
+    const page = await bench.openFast(`#s=${id}&step=${step}`, { reducedMotion: 'reduce' });
     await region(page, GUIDE_TEXT.title)
       .getByText(new RegExp(`^${step} of`))
       .waitFor();

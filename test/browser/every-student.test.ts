@@ -109,7 +109,7 @@ suite('browser', findChromium(), (chromium) => {
     'a challenge starts at its heading, and its replies and goal are announced once',
     { tags: ['full'] },
     async () => {
-      const page = await open('#s=lessons/who-brings-the-soup&lesson=8', DOUBLED);
+      const page = await open('#s=lessons/who-brings-the-soup&step=8', DOUBLED);
       await startTranslator(page);
       await skipStills(page);
       await page.locator('.lesson-actions > button:last-child').press('Enter');

@@ -21,7 +21,7 @@ suite('browser', findChromium(), (chromium) => {
     await skipStills(page);
     for (const name of [GUIDE_TEXT.next, 'There is no note']) await press(page, name);
     await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
-    await page.waitForFunction(() => location.hash.includes('lesson=over'));
+    await page.waitForFunction(() => location.hash.includes('step=over'));
     const [{ hash, origin }, event] = [new URL(page.url()), await eventOf(page)];
     for (const reopen of [() => page.reload(), () => page.goto(`${origin}/?embed=stage,timeline${hash}`)]) {
       await reopen();
@@ -34,7 +34,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a link to the longest checklist shows the whole clock on a short screen', async () => {
-    const page = await open('#s=lessons/06-a-fourth-for-free&seed=1&lesson=7', {
+    const page = await open('#s=lessons/06-a-fourth-for-free&seed=1&step=7', {
       reducedMotion: 'reduce',
       viewport: { width: 1366, height: 650 },
     });
@@ -51,17 +51,17 @@ suite('browser', findChromium(), (chromium) => {
   ] as const)(
     'Back after a reload in the challenge of %s shows the run of the step before',
     async ([name, heading]) => {
-      const page = await open(`#s=lessons/${name}&seed=1&lesson=6`, { reducedMotion: 'reduce' });
+      const page = await open(`#s=lessons/${name}&seed=1&step=6`, { reducedMotion: 'reduce' });
       const goBack = async (): Promise<unknown> => {
-        await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+        await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
         const { hash } = new URL(page.url());
         await press(page, GUIDE_TEXT.back);
         await lesson(page).getByRole('heading', { name: heading }).waitFor();
-        const start = Number(/lesson=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
+        const start = Number(/step=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
         await atEvent(page, start);
 
         // The address is written after a delay, and names the challenge until then.
-        await page.waitForFunction(() => /lesson=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
+        await page.waitForFunction(() => /step=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
         return cursorOf(page);
       };
 
@@ -69,7 +69,7 @@ suite('browser', findChromium(), (chromium) => {
       await skipStills(page);
       await press(page, GUIDE_TEXT.guess);
       await press(page, GUIDE_TEXT.next);
-      await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+      await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
       await page.reload();
       expect(await goBack()).toEqual(expected);
     },

@@ -90,7 +90,7 @@ test('an invalid scenario exits with 2 and says where the error is and what was 
 const REFUSED = `
 run - --preset fixde
 run - --bug nonne
-run - --bug A1 --bug A2
+run - --bug ZOOKEEPER-3911 --bug ZOOKEEPER-4646
 run - --until 5
 run - --mode fin
 run - --level stroy

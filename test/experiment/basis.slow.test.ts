@@ -99,7 +99,7 @@ test('an expiry counts once, whether or not the client hears of it', async () =>
   expect(runs.map(({ measurements }) => measurements['app expired'])).toEqual([1, 1]);
 });
 
-test("each command of a list is measured, in CSV columns after 0.4.0's", async () => {
+test('each command of a list is measured, and has its own CSV columns', async () => {
   const lines = ['wait: 2s', 'workload: { clients: app, do: [lock /k, unlock /k], for: 300ms }'];
   const result = await ask(
     ['show: [app p50]', 'expect: [app.lock has p50 above 20ms, app.unlock has p50 below 10ms]'],
@@ -109,7 +109,7 @@ test("each command of a list is measured, in CSV columns after 0.4.0's", async (
 
   expect(result.runs[0]!.unmet).toEqual([]);
   expect(result.table[0]).toEqual(['app p50', 'app.lock p50', 'app.unlock p50']);
-  expect(result.csv()).toMatch(/app lost,elections,passed,problems,trace hash,.*app\.lock p50/);
+  expect(result.csv()).toMatch(/,app\.lock p50.*,passed,problems,trace hash,/);
 });
 
 test('a failing recipe keeps to its rate', async () => {

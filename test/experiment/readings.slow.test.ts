@@ -124,7 +124,7 @@ test("idle clients' sessions are measured, and their CSV columns come last", asy
   expect(measurements).toMatchObject({ 'app expired': 1, 'app disconnections': 2, 'app3 disconnected': 0 });
   expect(measurements['app2 disconnected']).toBeLessThan(2500);
   expect(atLeast).toEqual({ 'app1 disconnected': expect.toSatisfy((ms) => ms > 25_000) });
-  expect(result.csv()).toMatch(/^seed,elections,passed,.*,not final,app expired,/);
+  expect(result.csv()).toMatch(/^seed,.*app expired,.*passed,.*,not final\n/);
 });
 
 test.for([

@@ -69,7 +69,6 @@ test.each(['address', 'session', 'node'] as const)(
     expect(ensemble.fault(`expire: ${nameOf[by](one)}`)).toMatchObject({
       did: [expect.stringContaining(one.address)],
       applied: true,
-      bit: true,
     });
 
     await one.client.ended;

@@ -311,7 +311,7 @@ test('whatever a class is named, each student is graded, at once or by following
   );
 });
 
-test("one student's least deep file is graded as in 0.4.0, however many copies there are, and usual names cause no warning", () => {
+test("one student's least deep file is graded, however many copies there are, and usual names cause no warning", () => {
   const usual = [
     'old/v1/vote.ts',
     'hw1/src/vote.ts',
@@ -375,7 +375,7 @@ test.for(['repair.ts', 'lib/repair.ts', 'Repair-2.ts'])(
   },
 );
 
-test('drafts, ties, deep backups, and helpers have the same results as in 0.4.0', () => {
+test('no draft or tied file is graded, and a program keeps its helpers', () => {
   const drafts = { 'vote.ts': 'a', 'drafts/first_vote.ts': '', 'drafts/second_vote.ts': '' };
   expect(collect(put(newFolder(), drafts))).toMatchObject({ submitted: [{ source: 'a' }], missing: [] });
   const tie = { 'ann/a/vote.ts': '', 'ann/b/vote.ts': '', 'ben/vote.ts': '' };
@@ -384,8 +384,6 @@ test('drafts, ties, deep backups, and helpers have the same results as in 0.4.0'
     missing: [{ student: 'ann' }],
   });
 
-  const backup = wrap(wrap({ 'lab/src/vote.ts': 'a', 'old.zip': zip({ 'vote.ts': '' }) }, 'ann.zip'), 'all.zip');
-  expect(collect(join(put(newFolder(), backup), 'all.zip')).submitted).toMatchObject([{ source: 'a' }]);
   const labs = [requireLab('repair', 'test'), ...LABS.log];
   const program = put(newFolder(), { 'log.ts': '', 'session.ts': 'a' });
   expect(collectSubmissions(program, { labs, except: [], isOneStudent: false }).submitted).toMatchObject([

@@ -29,12 +29,6 @@ export const HIDDEN_IN_MASTER: Readonly<Record<string, readonly string[]>> = {
   'truncation-across-epochs': ['ZOOKEEPER-1549', 'snapshot-overwrites-its-like'],
 };
 
-/** Bugs of the groups D, F and T that have no mutation, by their number in the catalog. */
-export const WITHOUT_MUTATION: Readonly<Record<string, string>> = {
-  D6: 'local sessions are modelled as they are since its repair',
-  F8: 'a sync that a deposed leader answers is what every release promises, and fixed keeps it: to ask a quorum is another protocol (PR 2069)',
-};
-
 /** Properties that no scenario violates. */
 export const UNBROKEN: Readonly<Record<string, string>> = {
   'I-SYNC': 'no release promises it: scenarios/failures/stale-sync.yaml breaks it without a mutation (ZOOKEEPER-1675)',

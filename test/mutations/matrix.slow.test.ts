@@ -11,7 +11,7 @@ import { expectedViolations } from '../../src/simulation/outcome.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { everyNth, sampleOf } from '../support/sample.ts';
-import { HIDDEN_IN_MASTER, UNBROKEN, WITHOUT_MUTATION, WITHOUT_SCENARIO } from './exceptions.ts';
+import { HIDDEN_IN_MASTER, UNBROKEN, WITHOUT_SCENARIO } from './exceptions.ts';
 
 const folder = 'scenarios/bugs';
 const files = readdirSync(folder)
@@ -120,10 +120,6 @@ describe('bug scenarios', () => {
     const shown = new Set(rows.flatMap(([mutations]) => mutations.split(' + ')));
     const missing = MUTATIONS.filter(({ id }) => !shown.has(id)).map(({ id }) => id);
     expect(missing.toSorted()).toEqual(Object.keys(WITHOUT_SCENARIO).toSorted());
-  });
-
-  test('catalog entries listed as having no mutation really have none', () => {
-    expect(Object.keys(WITHOUT_MUTATION).filter((letter) => findMutation(letter) !== null)).toEqual([]);
   });
 
   test('every invariant is violated by a scenario or has a listed exception', () => {

@@ -65,15 +65,12 @@ test('the fixed preset changes no decisions', () => {
   expect(differences(applyMutations(BUG_FREE_DECISIONS, presetMutations('fixed') ?? []))).toEqual([]);
 });
 
-test('each ID, slug, and letter identifies one mutation', () => {
-  const names = MUTATIONS.flatMap(({ id, slug, letter }) => [
-    ...new Set([id, slug, letter].map((name) => name.toLowerCase())),
-  ]);
+test('each ID and slug identifies one mutation', () => {
+  const names = MUTATIONS.flatMap(({ id, slug }) => [...new Set([id, slug].map((name) => name.toLowerCase()))]);
   expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
 });
 
-test('letters and slugs are aliases, in any case', () => {
-  expect(findMutation('a3')).toBe(taken('ZOOKEEPER-4643'));
+test('slugs are aliases, in any case', () => {
   expect(findMutation('EPOCH-BEFORE-HISTORY')).toBe(taken('ZOOKEEPER-4643'));
   expect(findMutation('nothing-of-the-kind')).toBeNull();
 });

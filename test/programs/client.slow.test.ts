@@ -204,47 +204,12 @@ describe.for([
 });
 
 test.for([
-  '(zk, rounds) => zk.seen = rounds ?? 3',
-  '(zk, options) => zk.seen = options ? options.n : 3',
-  '(zk, n) => zk.seen = ((m = 3) => m)(n)',
+  '(zk, rounds = 3) => zk.seen = rounds',
   '(zk, { n = 3 }) => zk.seen = n',
-  '(zk, x) => { const { n = 3 } = x; zk.seen = n; }',
-  '(zk, x) => zk.seen = x.n ?? 3',
-  '(zk, options) => zk.seen = (({ n = 3 }) => n)(options)',
-])('a released program keeps its default and its own properties: %s', (source) => {
+  '(zk, job) => zk.seen = job.n ?? 3',
+])('a program without options gets its default or {}, and keeps its own properties: %s', (source) => {
   const alice = simulate({ clients: ['alice'] }).clients['alice']!;
   Object.assign(alice, { now: 1, spawn: 2 });
   alice.program(runInThisContext(source));
   expect(alice).toMatchObject({ seen: 3, now: 1 });
-});
-
-describe('a program that gets no options', () => {
-  const start = (source: string) => {
-    const sim = simulate({ clients: ['alice'] });
-    sim.clients['alice']!.program(runInThisContext(source));
-    void sim.clients['alice']!.exists('/');
-    return sim;
-  };
-
-  test.for([
-    '(zk, job) => ((zk, { n = 3 }) => zk.report({ n }))(zk, job)',
-    'async (zk, o) => { if (o && o.verbose) return; zk.report({ n: o.n ?? 3 }); }',
-    '(zk, o) => zk.report({ ask: "any o?", n: o.n ?? 3 })',
-    '(...args) => args[0].report({ n: args[1].n ?? 3 })',
-    '(zk, n) => zk.report({ n: n ?? 3 })',
-  ])('runs as it did when it was released: %s', async (source) => {
-    await expect(start(source).until('alice reports n 3')).resolves.not.toThrow();
-  });
-
-  test.for([
-    ['fails with {} too', '(zk, job) => (({ a }) => a.b)(job)'],
-    ['has already called Zablab', 'async (zk, job) => { await zk.create("/once"); (({ a }) => a)(job); }'],
-  ])('reports its first error with advice if it %s', async ([, source = '']) => {
-    await expect(start(source).advance(5000)).rejects.toThrow(/TypeError: Cannot destructure .*options = \{\}/);
-  });
-
-  test('reports its own error once {} has got it going', async () => {
-    const sim = start('async (zk, job) => { (({ a }) => a)(job); await zk.get("/missing"); }');
-    await expect(sim.advance(5000)).rejects.toThrow(/NONODE/);
-  });
 });

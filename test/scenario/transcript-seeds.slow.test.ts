@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isDemonstration } from '../../src/scenario/demonstration.ts';
-import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import { resolveLinkedName } from '../../src/scenario/former/linked-texts.ts';
 import { performsActions, splitHeading } from '../../src/scenario/lesson/beats.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { withoutSteps } from '../../src/scenario/pitfall.ts';

@@ -1,7 +1,7 @@
 // Runs say where a real release would behave differently.
 
 import { expect, test } from 'vitest';
-import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import { resolveLinkedName } from '../../src/scenario/former/linked-texts.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
 

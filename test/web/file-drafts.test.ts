@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import { resolveLinkedName } from '../../src/scenario/former/linked-texts.ts';
 import { embedPrograms, readProgramFiles } from '../../src/scenario/programs/embed.ts';
 import { applyFileDrafts } from '../../web/store/file-drafts.ts';
 

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hashString } from '../../src/base/hash.ts';
+import { releasedSteps } from '../../src/scenario/former/lesson-steps.ts';
 import { readPackedLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
@@ -12,13 +13,17 @@ import {
   parseLessonProgress,
   parseStepAddress,
 } from '../../web/run/lesson-progress.ts';
-import { readProgress, saveStep, solvedChallenges } from '../../web/store/course.ts';
+import { readProgress, saveStep } from '../../web/store/course.ts';
 import { findLessonObjection } from '../../web/store/current-step.ts';
-import { releasedSteps } from '../../web/store/released-steps.ts';
+import { lessonAddress } from '../../web/store/lesson-address.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
+import { readBookmark, solvedChallenges } from '../../web/store/stored-steps.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 const THIRD = 'lessons/03-did-it-happen';
+const PAXOS = 'lessons/why-not-paxos';
+
+const readOlder = (id: string, lesson: string): string => readPackedLink(`#s=${id}&lesson=${lesson}`)!.lesson!;
 
 test('every released step has a place in its lesson', () => {
   const counts = SHIPPED.flatMap(([file, text]) => {
@@ -40,15 +45,17 @@ test('every released step has a place in its lesson', () => {
 });
 
 test('`step-N` counts the released steps, and a number the current ones', () => {
-  expect(parseStepAddress('step-5', THIRD)).toEqual({ beat: 2, isOver: true });
-  expect(parseStepAddress('5', THIRD)).toEqual({ beat: 4, isOver: false });
-  expect(parseStepAddress('step-5', null)).toEqual({ beat: 4, isOver: false });
+  expect(parseStepAddress(readOlder(THIRD, 'step-5'))).toEqual({ beat: 2, isOver: true });
+  expect(parseStepAddress(readOlder(THIRD, '5'))).toEqual({ beat: 4, isOver: false });
+  expect(parseStepAddress(readOlder('lessons/half-a-menu', 'step-5'))).toEqual({ beat: 4, isOver: false });
 });
 
 test('released progress is renumbered once', () => {
-  const progress = parseLessonProgress('told.-1.-1.900.10.10.20.30.40.40', THIRD);
-  expect(formatLessonProgress(progress, THIRD)).toBe('told-0.-1.-1.900.10.20.30.40');
-  expect(parseLessonProgress(formatLessonProgress(progress, THIRD), THIRD)).toEqual(progress);
+  const step = readOlder(THIRD, 'told.-1.-1.900.10.10.20.30.40.40');
+  expect(step).toBe('told-0.-1.-1.900.10.20.30.40');
+  expect(formatLessonProgress(parseLessonProgress(step))).toBe(step);
+  expect(readOlder(THIRD, 'told.1.1.900.10.10.20.30.40')).toBe('over-0.-1.-1.900.10.20.30');
+  expect(readOlder(THIRD, 'left')).toBe('left');
 });
 
 test.for([
@@ -58,6 +65,7 @@ test.for([
   ['lessons/07-lightning 8 8', { step: 6, steps: 6 }],
   [`${THIRD} 11 10`, null],
   [`${THIRD} x 10`, null],
+  [`${PAXOS} 7 9 merged`, { step: 5, steps: 7 }],
   ['lessons/half-a-menu 5 9', { step: 5, steps: 9 }],
 ] as const)(
   'the stored bookmark "%s" opens at its step, and stays there once it has been saved again',
@@ -115,8 +123,8 @@ test("a link's checksum ignores the step, but nothing else", async () => {
   };
   const fragment = await writeFragment({ ...link, lesson: '3' });
   const edits = [
-    fragment.replace('&lesson=3', ''),
-    fragment.replace('lesson=3', 'lesson=4'),
+    fragment.replace('&step=3', ''),
+    fragment.replace('step=3', 'step=4'),
     fragment.replace('seed=1', 'seed=2'),
   ];
   expect(edits.map((each) => readPackedLink(each)?.isChanged)).toEqual([false, false, true]);
@@ -127,25 +135,33 @@ test('a released link, whose checksum covers the step, is intact', () => {
   expect(readPackedLink(`#k=${hashString(rest).toString(36)}&${rest}`)?.isChanged).toBe(false);
 });
 
-test('links still count the steps that were cut from a lesson', () => {
-  const id = 'lessons/why-not-paxos';
-  expect(['1', '2', '3', '7', '9'].map((step) => parseStepAddress(step, id)!.beat)).toEqual([0, 1, 1, 4, 6]);
-  const progress = parseLessonProgress('told-0.-1.-1.900.10.20.30', id)!;
-  expect(progress).toMatchObject({ beat: 1, begun: [{ event: 10 }, { event: 30 }] });
-  expect(parseLessonProgress(formatLessonProgress(progress, id), id)).toEqual(progress);
-  expect(parseLessonProgress('told-0.-1.-1.900.10.20', id)).toMatchObject({ beat: 0, phase: 'over' });
+test('older links count the steps that were cut from a lesson, and newer ones do not', () => {
+  expect(['1', '2', '3', '7', '9'].map((step) => readOlder(PAXOS, step))).toEqual(['1', '2', '2', '5', '7']);
+  expect(readOlder(PAXOS, 'told-0.-1.-1.900.10.20.30')).toBe('told-0.-1.-1.900.10.30');
+  expect(readOlder(PAXOS, 'told-0.-1.-1.900.10.20')).toBe('over-0.-1.-1.900.10');
+  expect(readPackedLink(lessonAddress(PAXOS, 3))?.lesson).toBe('3');
 });
 
 test("a lesson's earlier text has the same steps cut", () => {
-  expect(['lessons', 'earlier'].map((folder) => parseStepAddress('8', `${folder}/an-epoch-nobody-led`)!.beat)).toEqual([
-    6, 6,
-  ]);
+  expect(['lessons', 'earlier'].map((folder) => readOlder(`${folder}/an-epoch-nobody-led`, '8'))).toEqual(['7', '7']);
+});
+
+test.for(['0.16.0', '0.17.0'])('the link and the progress that %s stored lead to the same steps', (version) => {
+  const link = readPackedLink(readFileSync(`test/kept/cut-steps-${version}.address`, 'utf8').trim());
+  expect(link).toMatchObject({ lesson: '5', isChanged: false, unknownFields: [] });
+
+  const stored: Record<string, string> = JSON.parse(readFileSync(`test/kept/cut-steps-${version}.json`, 'utf8'));
+  vi.stubGlobal('localStorage', { getItem: (key: string) => stored[key] ?? null });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(readBookmark()).toEqual({ id: PAXOS, step: 2, steps: 7 });
+  expect(readProgress().bookmarks).toEqual([{ id: PAXOS, step: 5, steps: 7 }]);
+  expect(solvedChallenges(PAXOS)).toEqual([4]);
 });
 
 test("the reader can't act while a challenge's solution is playing", () => {
   const run = { beats: [{ isGoal: true, allow: null }] } as unknown as State['run'];
   const objections = ['running-1.-1.-1.0.0', 'running-0.0.-1.0.0'].map((progress) =>
-    findLessonObjection({ ...INITIAL_STATE, run, lessonProgress: parseLessonProgress(progress, null) }, 'kill', 's1'),
+    findLessonObjection({ ...INITIAL_STATE, run, lessonProgress: parseLessonProgress(progress) }, 'kill', 's1'),
   );
   expect(objections).toEqual([expect.stringContaining('solution'), null]);
 });

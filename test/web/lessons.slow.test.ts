@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
-import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import { resolveLinkedName } from '../../src/scenario/former/linked-texts.ts';
 import {
   answerOrder,
   conclusionOf,
@@ -296,9 +296,9 @@ describe('lessons of an earlier course', () => {
   test('still open under their old names', async () => {
     expect(earlier).toHaveLength(19);
     fillLibrary(Object.fromEntries(SHIPPED));
-    const title = findScenario('lessons/05-two-who-think-they-lead')?.title;
+    const title = findScenario(resolveLinkedName('lessons/05-two-who-think-they-lead', null))?.title;
     expect(title).toContain('lead');
-    const { out } = await zablab(['run', 'lessons/05-two-who-think-they-lead', '--json']);
+    const { out } = await zablab(['run', 'http://localhost/#s=lessons/05-two-who-think-they-lead', '--json']);
     expect(JSON.parse(out)).toMatchObject({ scenario: title, ok: true });
   });
 });

@@ -108,6 +108,6 @@ test('a request for every part of a frame is within the limits', () => {
 test.for(['over.0.0.-1.5', 'over.0.0.0.1e300', 'over.0.0.0.x'])(
   'invalid lesson progress in a link never reaches the worker: %s',
   (text) => {
-    expect(parseLessonProgress(text, null)).toBeNull();
+    expect(parseLessonProgress(text)).toBeNull();
   },
 );

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import type { Frame } from '../../src/view/frame.ts';
 import { parcelPackets } from '../../src/view/stage/message-identity.ts';
-import { linkedEvent, opensAtSubject } from '../../web/run/opening-moment.ts';
+import { opensAtSubject } from '../../web/run/opening-moment.ts';
 import { conditionText } from '../../web/text/captions.ts';
 import { describeLogStatus, zxidRangeText } from '../../web/text/logs.ts';
 import { gapText, rejoinStages, syncLabel } from '../../web/text/rejoin.ts';
@@ -190,12 +190,9 @@ test.for([...everyNth(idsIn('sync'), 4), 'failures/long-absence'])(
   },
 );
 
-test('the total power loss is a few presses away, but an old link opens where it used to', () => {
+test('the total power loss is a few presses away', () => {
   const name = 'failures/power-loss-of-all';
   expect(press(open(name), 8).some(({ stage }) => stage.servers.some(({ role }) => role === 'off'))).toBe(true);
-
-  const former = open(name, scenarioText(name).replace(/^begin: .*/m, 'begin: all serving && alice is connected'));
-  expect(linkedEvent({ scenario: { name }, engine: '0.8.0', event: null })).toBe(cursorEvent(former));
 });
 
 test('only the scenarios about the first election open at their start', () => {
@@ -206,16 +203,4 @@ test('only the scenarios about the first election open at their start', () => {
     'basics/first-steps',
   ]);
   expect(idsIn('services').filter((id) => !opensAtSubject(id))).toEqual([]);
-});
-
-test.for([
-  ['services/lock', '0.8.0', null, 0],
-  ['services/lock', '0.8.0', 17, 17],
-  ['services/lock', '0.9.0', null, null],
-  ['services/lock', '0.10.0', null, null],
-  ['services/lock', null, null, null],
-  ['earlier/read-only-mode', '0.8.0', null, 0],
-  ['failures/leader-crash', '0.8.0', null, null],
-] as const)('a link to %s from version %s with event %s opens at %s', ([name, engine, event, opening]) => {
-  expect(linkedEvent({ scenario: { name }, engine, event })).toBe(opening);
 });

@@ -33,7 +33,7 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
     hash: isOnTheWay || internalError !== null ? null : cursor.hash,
     ...(!isOnTheWay && refineMoment(getState())),
     marks: [],
-    lesson: hasSteps ? formatLessonProgress(lessonProgress, id) : null,
+    lesson: hasSteps ? formatLessonProgress(lessonProgress) : null,
     engine: VERSION,
   };
 }

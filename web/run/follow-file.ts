@@ -177,7 +177,7 @@ async function rerun(
     event: null,
     clicks: [],
     isOwn: link.isOwn === true,
-    lesson: formatLessonProgress(lessonProgress, null),
+    lesson: formatLessonProgress(lessonProgress),
     plays: false,
   });
   if (!isOpen) return;

@@ -76,7 +76,7 @@ export async function loadRun(turn: Turn, options: OpenRunOptions, requested = g
   const { id, seed, overrides = {}, clicks, origins, branches, head, lesson, servers = null, isOwn = false } = options;
 
   const text = opensAsDemonstration(options) ? withoutSteps(options.text) : options.text;
-  const event = options.event ?? parseLessonProgress(lesson ?? '', id)?.begun.at(-1)?.event ?? null;
+  const event = options.event ?? parseLessonProgress(lesson ?? '')?.begun.at(-1)?.event ?? null;
   const file = id === null ? 'scenario' : `${id}.yaml`;
 
   turn.signal.throwIfAborted();
@@ -124,7 +124,7 @@ export async function reloadShownRun(turn: Turn): Promise<void> {
   const { scenario, run, clicks, cursor, lessonProgress, route } = state;
   if (run === null) return;
 
-  const lesson = formatLessonProgress(lessonProgress, scenario.id);
+  const lesson = formatLessonProgress(lessonProgress);
   const saved = saveRun(state) ?? {
     ...scenario,
     seed: run.seed,
@@ -186,10 +186,10 @@ export async function beginRun(
   turn: Turn,
   options: Pick<OpenRunOptions, 'event' | 'time' | 'lesson' | 'plays' | 'opensAtStory'>,
 ): Promise<void> {
-  const { scenario, run, cursor } = getState();
+  const { run, cursor } = getState();
   const { time = 0, lesson } = options;
-  const step = parseStepAddress(lesson ?? '', scenario.id);
-  const progress = isInMidst(options) ? parseLessonProgress(lesson ?? '', scenario.id) : firstBeat(getState());
+  const step = parseStepAddress(lesson ?? '');
+  const progress = isInMidst(options) ? parseLessonProgress(lesson ?? '') : firstBeat(getState());
   const isLesson = progress !== null && run?.beats[progress.beat] !== undefined;
 
   if (isLesson) {
@@ -214,13 +214,13 @@ export async function beginRun(
 }
 
 function isInMidst({ lesson = null, event }: Pick<OpenRunOptions, 'lesson' | 'event'>): boolean {
-  return (lesson !== null && parseStepAddress(lesson, null) === null) || (event ?? 0) > 0;
+  return (lesson !== null && parseStepAddress(lesson) === null) || (event ?? 0) > 0;
 }
 
 /** Whether it's a pitfall that opens without its steps, because the user has left them or asks for a certain moment. */
 function opensAsDemonstration(options: OpenRunOptions): boolean {
   const { id, lesson, event, clicks } = options;
-  if (!isPitfall(id) || parseLessonProgress(lesson ?? '', id) !== null) return false;
+  if (!isPitfall(id) || parseLessonProgress(lesson ?? '') !== null) return false;
   return isInMidst(options) || event !== null || clicks.length > 0;
 }
 

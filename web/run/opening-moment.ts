@@ -1,8 +1,6 @@
-/** The built-in scenarios that have a `begin` just before their subject. Those that 0.8 had opened at their start there. */
-import { predates } from '../../src/base/version.ts';
-import type { RunLink } from '../../src/scenario/link.ts';
+/** The built-in scenarios that have a `begin` just before their subject. */
 
-const MOVED_OPENINGS: ReadonlySet<string> = new Set([
+const OPEN_AT_SUBJECT: ReadonlySet<string> = new Set([
   'basics/access-control',
   'basics/client-moves',
   'basics/containers-and-ttl',
@@ -49,21 +47,4 @@ const MOVED_OPENINGS: ReadonlySet<string> = new Set([
   'sync/sync-62-one-log-file',
 ]);
 
-/** The scenarios whose `begin` was earlier in 0.8, with its event for the default seed. */
-const FORMER_BEGINS: ReadonlyMap<string, number> = new Map([['failures/power-loss-of-all', 444]]);
-
-export const opensAtSubject = (id: string | null): boolean => id !== null && MOVED_OPENINGS.has(id);
-
-/**
- * The event at which a link opens; null for the scenario's `begin`. A link that was copied during playback has a
- * version, but no event.
- */
-export function linkedEvent({
-  event,
-  engine,
-  scenario,
-}: Pick<RunLink, 'event' | 'engine' | 'scenario'>): number | null {
-  const isOld = predates(engine, '0.9.0');
-  if (event !== null || !isOld || !('name' in scenario)) return event;
-  return opensAtSubject(scenario.name) ? 0 : (FORMER_BEGINS.get(scenario.name) ?? null);
-}
+export const opensAtSubject = (id: string | null): boolean => id !== null && OPEN_AT_SUBJECT.has(id);

@@ -1,5 +1,4 @@
 /** Scenarios that come with the page. A scenario's id is its path below `scenarios` without the extension. */
-import { resolveLegacyName } from '../../src/scenario/legacy-names.ts';
 import { readHeaderField, scenarioKind } from '../../src/scenario/header.ts';
 import { isPitfall } from '../../src/scenario/pitfall.ts';
 import { EMBEDDED } from '../store/embed.ts';
@@ -63,11 +62,7 @@ export function liveScenarios(): LibraryScenario[] {
 }
 
 export function findScenario(id: string): LibraryScenario | null {
-  return (
-    scenarios.find((scenario) => scenario.id === id) ??
-    scenarios.find((scenario) => scenario.id === resolveLegacyName(id)) ??
-    null
-  );
+  return scenarios.find((scenario) => scenario.id === id) ?? null;
 }
 
 export function countsAsLesson(scenario: LibraryScenario | null): boolean {

@@ -12,9 +12,16 @@ import {
   type CourseTask,
 } from '../../src/lab/course.ts';
 import { isLabFinished } from './lab-scores.ts';
-import { fromStoredStep, releasedSteps, toStoredStep } from './released-steps.ts';
-import { readSetting, saveSetting } from './saved-settings.ts';
+import { addToSetting, readSetting, readSettingList, saveSetting } from './saved-settings.ts';
 import { currentCourse } from './site-course.ts';
+import {
+  readBookmark,
+  readReachedSteps,
+  saveBookmark,
+  saveReachedStep,
+  solvedChallenges,
+  type LessonBookmark,
+} from './stored-steps.ts';
 
 /** Finishing a lesson in scenarios/earlier counts for the lesson that replaced it. */
 const REPLACED_BY: Readonly<Record<string, string>> = {
@@ -34,13 +41,6 @@ const REPLACED_BY: Readonly<Record<string, string>> = {
   '15-take-it-apart': 'lessons/13-now-you',
 };
 
-/** A step that the reader has reached. Steps count from 1. */
-export interface LessonBookmark {
-  readonly id: string;
-  readonly step: number;
-  readonly steps: number;
-}
-
 export interface CourseProgress {
   readonly finished: readonly string[];
   /** The furthest step of each unfinished lesson that the reader has begun. */
@@ -49,21 +49,13 @@ export interface CourseProgress {
   readonly next: CourseTask | null;
 }
 
-const readList = (name: string): string[] => (readSetting(name) ?? '').split(' ').filter((each) => each !== '');
-
-function addTo(name: string, item: string): void {
-  saveSetting(name, [...new Set([...readList(name), item])].join(' '));
-}
-
 export function readProgress(course = currentCourse()): CourseProgress {
-  const saved = readList('lessons').map((id) => REPLACED_BY[id.replace(/^(lessons|earlier)\//, '')] ?? id);
+  const saved = readSettingList('lessons').map((id) => REPLACED_BY[id.replace(/^(lessons|earlier)\//, '')] ?? id);
   const lessons = lessonsOf(course);
   const finished = lessons.map(({ id }) => id).filter((id) => saved.includes(id));
   const open = lessons.filter(({ id }) => !saved.includes(id));
   const last = readBookmark();
-  const reached = [last, ...readList('steps').map(parseReachedStep)]
-    .filter(isValidStep)
-    .sort((a, b) => b.step - a.step);
+  const reached = [last, ...readReachedSteps()].filter(isValidStep).sort((a, b) => b.step - a.step);
   const bookmarks = open.flatMap(({ id }) => reached.find((each) => each.id === id) ?? []);
   return { finished, bookmarks, next: findNextTask(course, finished, last.id) ?? open[0] ?? null };
 }
@@ -75,7 +67,7 @@ export function readProgress(course = currentCourse()): CourseProgress {
 function findNextTask(course: Course, finished: readonly string[], lastLesson: string): CourseTask | undefined {
   const isOpen = (task: CourseTask): boolean =>
     isLesson(task) ? !finished.includes(task.id) : !isLabFinished(task.id);
-  const [labId = null, mark] = readList('course-lab');
+  const [labId = null, mark] = readSettingList('course-lab');
   const [lab, ...afterLab] = tasksFrom(course, labId);
   if (lab !== undefined && mark !== SKIPPED_MARK && isOpen(lab)) return lab;
 
@@ -107,46 +99,16 @@ export const isInLab = (name: string): boolean => readSetting('course-lab') === 
 
 const isValidStep = ({ step, steps }: LessonBookmark): boolean => Number.isInteger(step) && step >= 1 && step <= steps;
 
-function parseReachedStep(text: string): LessonBookmark {
-  const [id = '', step, steps] = text.split('#');
-  return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
-}
-
-/** Last field of a bookmark saved since lesson steps were merged. A bookmark without it uses the old step numbers. */
-const BOOKMARK_MARK = 'merged';
-
-function readBookmark(): LessonBookmark {
-  const [id = '', step = '', steps = '', mark] = readList('bookmark');
-  const released = mark === BOOKMARK_MARK ? undefined : releasedSteps(id);
-  if (released === undefined) {
-    return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
-  }
-  return { id, step: released.places[Number(step) - 1]?.step ?? 0, steps: released.steps };
-}
-
-/** Returns the steps of the lesson whose challenge the reader has solved. */
-export function solvedChallenges(id: string): number[] {
-  return readList('challenges').flatMap((each) =>
-    each.startsWith(`${id}#`) ? [fromStoredStep(id, Number(each.slice(id.length + 1)))] : [],
-  );
-}
-
-export function saveChallenge(id: string, step: number): void {
-  addTo('challenges', `${id}#${toStoredStep(id, step)}`);
-}
-
-const storedFields = ({ id, step, steps }: LessonBookmark) => [id, toStoredStep(id, step), toStoredStep(id, steps)];
-
 /** A lesson is finished at its last step, provided that the reader has solved the `challenges`, which are step numbers. */
 export function saveStep(place: LessonBookmark, challenges: readonly number[]): void {
   const { id, step, steps } = place;
   // The list only grows, so no tab can set another back. Earlier releases stored nothing but the bookmark.
-  for (const each of [readBookmark(), place].filter(isValidStep)) addTo('steps', storedFields(each).join('#'));
+  for (const each of [readBookmark(), place].filter(isValidStep)) saveReachedStep(each);
   if (lessonNumber(currentCourse(), id) > 0) {
-    saveSetting('bookmark', [...storedFields(place), BOOKMARK_MARK].join(' '));
+    saveBookmark(place);
     saveSetting('course-lab', '');
   }
 
   const solved = solvedChallenges(id);
-  if (step === steps && challenges.every((each) => solved.includes(each))) addTo('lessons', id);
+  if (step === steps && challenges.every((each) => solved.includes(each))) addToSetting('lessons', id);
 }

@@ -28,3 +28,12 @@ export function listSettings(): string[] {
 export function removeSetting(name: string): void {
   localStorage.removeItem(`zablab-${name}`);
 }
+
+/** Reads a setting that's a list of words. */
+export function readSettingList(name: string): string[] {
+  return (readSetting(name) ?? '').split(' ').filter((each) => each !== '');
+}
+
+export function addToSetting(name: string, item: string): void {
+  saveSetting(name, [...new Set([...readSettingList(name), item])].join(' '));
+}

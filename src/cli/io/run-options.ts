@@ -102,7 +102,7 @@ export function parseInvariant(text: string, blamed: string): PropertyId {
 function mutationNamed(name: string, blamed: string): Mutation {
   const mutation = findMutation(name);
   if (mutation !== null) return mutation;
-  const known = MUTATIONS.flatMap(({ id, slug, letter }) => [id, slug, letter]);
+  const known = MUTATIONS.flatMap(({ id, slug }) => [id, slug]);
   throw inputError(blamed, explainUnknownTicket('bug', name) ?? unknownNameMessage('bug', name, ['none', ...known]));
 }
 

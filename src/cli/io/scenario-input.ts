@@ -12,7 +12,6 @@ import { SCRIPT_FILE } from '../../programs/files.ts';
 import { findInvariant, propertyTitle } from '../../properties/names.ts';
 import { topLevelKeys } from '../../scenario/header.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { resolveLegacyName } from '../../scenario/legacy-names.ts';
 import { describeUnknownFields, type RunLink } from '../../scenario/link.ts';
 import { embedPrograms } from '../../scenario/programs/embed.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
@@ -175,8 +174,7 @@ const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 function readBuiltInOrThrow(named: string, blamed: string): Omit<ScenarioInput, 'link'> {
   const names = listBuiltInScenarios();
   const wanted = named.replace(/^(\.\/)?scenarios\//, '').replace(/\.yaml$/, '');
-  const name =
-    [wanted, resolveLegacyName(wanted), scenarioOfBug(wanted)].find((each) => names.includes(each)) ?? wanted;
+  const name = [wanted, scenarioOfBug(wanted)].find((each) => names.includes(each)) ?? wanted;
   if (names.includes(name)) return { file: `scenarios/${name}.yaml`, text: readBuiltInScenario(name), builtIn: name };
 
   if (blamed !== 'link' && isRelease(named)) {

@@ -420,8 +420,7 @@ function chooseFiles(
   const submitted: StudentFile[] = [];
   const used = new Set<TreeEntry>();
   for (const lab of labs) {
-    const rank = ({ entry, depth, name }: FoundFile): number =>
-      nestingPenalty(entry) + depth + (name === submissionFileName(lab) ? 0 : 0.1);
+    const rank = ({ depth, name }: FoundFile): number => depth + (name === submissionFileName(lab) ? 0 : 0.1);
 
     // A later `raft_log.py` is a helper, and doesn't replace `log.py`.
     const upload = (file: FoundFile): number => (file.entry.name === file.name ? (file.upload ?? 0) : 0);
@@ -475,12 +474,6 @@ function chooseFiles(
     missing: [],
     skipped: unused.map((file) => ({ student: first.student, file: file.entry.path, why: whyNot(file) })),
   };
-}
-
-/** Version 0.4.0 opened archives only two deep, so a copy in a deeper one must not replace the file that it graded. */
-function nestingPenalty({ path }: TreeEntry): number {
-  const archives = path.split(sep).filter((name) => /\.zip$/i.test(name));
-  return Math.max(0, archives.length - 2) * DEPTH_MAX;
 }
 
 /** Whether the student may have meant this file to be graded. */

@@ -43,7 +43,6 @@ export const listJson = z.strictObject({
         id: z.string(),
         slug: z.string(),
         /** Letter and number of the mutation in the bug catalog. */
-        letter: z.string(),
         /** Numbers of further issues about the same bug. */
         issues: z.array(z.number()),
         title: z.string(),
@@ -62,7 +61,7 @@ export const listJson = z.strictObject({
     .optional(),
   /** Bug catalog entries that no mutation reproduces, with the reason. Listed together with the mutations. */
   notModelled: z
-    .array(z.strictObject({ letter: z.string(), slug: z.string(), issues: z.array(z.number()), reason: z.string() }))
+    .array(z.strictObject({ slug: z.string(), issues: z.array(z.number()), reason: z.string() }))
     .optional(),
   properties: z
     .array(z.strictObject({ id: z.string(), name: z.string(), title: z.string(), demands: z.string() }))

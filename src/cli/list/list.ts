@@ -9,6 +9,7 @@ import { INVARIANT_NAMES } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { unsupportedSettings } from '../../scenario/settings/setting-table.ts';
+import { isEarlierText } from '../../scenario/superseded.ts';
 import { explainLogMessage } from '../../serverlog/rules/match.ts';
 import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
 import { makeBugCatalogEntry, bugScenarioId } from '../../text/bugs/entry.ts';
@@ -91,10 +92,9 @@ function searchLists(
   wanted: string,
 ): ListJson {
   const findables = [
-    // Scenarios of bugs and of earlier courses are omitted: the search already finds the bug itself, or the current
-    // lesson.
+    // The scenarios of bugs are omitted, because the search finds the bug itself.
     ...scenarios
-      .filter(({ id }) => !/^(?:bugs|earlier)\//.test(id))
+      .filter(({ id }) => !id.startsWith('bugs/'))
       .map(({ id, name, about }) => scenarioDocument(id, name, about)),
     ...mutations.map(bugDocument),
     ...settings.map(({ name, does }) => settingDocument(name, does)),
@@ -126,7 +126,9 @@ function buildLists(kinds: readonly ListKind[]): ListJson {
   const shipped = listBuiltInScenarios();
   return {
     formatVersion: 1,
-    ...(kinds.includes('scenarios') ? { scenarios: shipped.map(scenarioEntry) } : {}),
+    ...(kinds.includes('scenarios')
+      ? { scenarios: shipped.filter((id) => !isEarlierText(id)).map(scenarioEntry) }
+      : {}),
     ...(kinds.includes('verbs') ? { verbs: listVerbs() } : {}),
     ...(kinds.includes('presets')
       ? {
@@ -139,8 +141,7 @@ function buildLists(kinds: readonly ListKind[]): ListJson {
     ...(kinds.includes('mutations')
       ? {
           mutations: MUTATIONS.map((mutation) => mutationEntry(mutation, shipped)),
-          notModelled: UNMODELED_BUGS.map(({ letter, slug, reports, reason }) => ({
-            letter,
+          notModelled: UNMODELED_BUGS.map(({ slug, reports, reason }) => ({
             slug,
             issues: reports.map(({ issue }) => issue),
             reason,

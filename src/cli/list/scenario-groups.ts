@@ -19,7 +19,6 @@ const GROUPS = Object.entries({
   bugs: 'One scenario for each bug',
   releases: 'Other bugs of ZooKeeper releases',
   models: 'Small models for `zablab explore`',
-  earlier: 'Scenarios that older links point to',
 });
 
 /** Returns each section's title and rows. */

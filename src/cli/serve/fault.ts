@@ -42,13 +42,9 @@ const ensembleStatus = z.object({
   servers: z.array(serverStatus),
   clients: z.array(clientStatus).default([]),
 });
-/**
- * Answer to a fault. `bit` means that the fault had an effect; the name stays for compatibility with servers of other
- * versions.
- */
 const faultResponse = z.object({
   did: z.array(z.string()),
-  bit: z.boolean(),
+  applied: z.boolean(),
   already: z.boolean().default(false),
   missed: z.array(z.string()).default([]),
 });
@@ -68,14 +64,14 @@ export async function faultCommand(
     return EXIT_CODE.ok;
   }
 
-  const { did, bit, already, missed } = parseResponse(faultResponse, answer, control);
+  const { did, applied, already, missed } = parseResponse(faultResponse, answer, control);
   if (!json) {
     terminal.out(
       [...did, ...missed.map((words) => `missed: ${words}`)].map((words) => `${escapeControlChars(words)}\n`).join(''),
     );
   }
 
-  return missed.length === 0 && (bit || already) ? EXIT_CODE.ok : EXIT_CODE.failed;
+  return missed.length === 0 && (applied || already) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
 async function callControlPort(control: string, path: string, body: string | null): Promise<unknown> {

@@ -16,7 +16,6 @@ import {
 import stat from '../../library/sandbox/guest/stat.ts?raw';
 import { linkScript } from '../../library/sandbox/link-script.ts';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
-import { withoutComments } from '../../programs/files.ts';
 import { InputError, type SourceLocation } from '../../scenario/input-error.ts';
 import type { AsyncCallState, SandboxedCode, UnknownField } from '../sandboxed-code.ts';
 import type { UnknownStatRead } from './guest/client.ts';
@@ -55,14 +54,9 @@ const OUTPUT_LINE_MAX = 300;
 let prelude: string | null = null;
 
 /** The script that runs before the untrusted code, which therefore can't replace the functions that it uses. */
-function preludeFor(script: string): string {
-  prelude ??= linkScript('OUTPUT_LINE_MAX, expectsChanged', [journal, globals, stat, client, main], 'entries');
-  return `${prelude}(${OUTPUT_LINE_MAX}, ${expectsChanged(script)})`;
-}
-
-/** Through 0.5, every change had the type `Changed`, so code that names that type still gets it. */
-function expectsChanged(script: string): boolean {
-  return /\bChanged\b|['"`/]changed['"`/]/.test(withoutComments(script));
+function preludeScript(): string {
+  prelude ??= linkScript('OUTPUT_LINE_MAX', [journal, globals, stat, client, main], 'entries');
+  return `${prelude}(${OUTPUT_LINE_MAX})`;
 }
 
 /**
@@ -107,7 +101,7 @@ export function openCode(
 
   const context = runtime.newContext();
   const printed = capturePrinting(context);
-  const own = context.unwrapResult(context.evalCode(preludeFor(script), 'zablab'));
+  const own = context.unwrapResult(context.evalCode(preludeScript(), 'zablab'));
   context.unwrapResult(context.evalCode(setup, 'zablab')).dispose();
   const evaluated = inside(() => context.evalCode(script, file, { type: 'module' }));
   const code = unwrapResult(context, evaluated, file, 'the file');

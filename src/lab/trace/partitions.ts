@@ -21,7 +21,7 @@ export function partitionsAfter(events: readonly TraceEvent[], cursor: number): 
       continue;
     }
 
-    const change = event.partition ?? parsePartition(event.text);
+    const change = event.partition;
     const healed = partitions.find(({ side }) => side.join() === change?.side.join());
     if (change?.isCut === true) partitions.push({ event: i + 1, side: change.side });
     else if (healed !== undefined) partitions = partitions.filter((each) => each !== healed);
@@ -31,13 +31,6 @@ export function partitionsAfter(events: readonly TraceEvent[], cursor: number): 
     isKnown &&= named.size === event.isolated.length && event.isolated.every((name) => named.has(name));
   }
   return isKnown ? partitions : [];
-}
-
-/** Traces from before 0.15.0 name a partition's side only in these sentences. */
-function parsePartition(text: string): { side: string[]; isCut: boolean } | null {
-  const cut = /^a partition separates (.+) from the rest$/.exec(text)?.[1];
-  const side = cut ?? /^the partition around (.+) heals$/.exec(text)?.[1];
-  return side === undefined ? null : { side: side.split(', '), isCut: cut !== undefined };
 }
 
 export const separates = ({ side }: Partition, one: string, other: string): boolean =>

@@ -30,7 +30,22 @@ export function readTrace(text: string, file: string): LabTrace {
   const problem =
     data === undefined ? `${issue?.path.join('.')}: ${truncateText(issue?.message ?? '', 160)}` : brokenReference(data);
   if (data === undefined || problem !== null) throw refuse(`this trace is damaged (${problem}). ${SAVE_AGAIN_HINT}`);
-  return data;
+  return { ...data, events: data.events.map(withPartition), violation: withLacksLeader(data.violation) };
+}
+
+/** A trace from before 0.15.0 names a partition's side only in these sentences. */
+function withPartition(event: TraceEvent): TraceEvent {
+  if (event.type !== 'network' || event.partition !== undefined) return event;
+
+  const cut = /^a partition separates (.+) from the rest$/.exec(event.text)?.[1];
+  const side = cut ?? /^the partition around (.+) heals$/.exec(event.text)?.[1];
+  return side === undefined ? event : { ...event, partition: { side: side.split(', '), isCut: cut !== undefined } };
+}
+
+/** A trace from before 0.15.0 says only in its text that the run had no leader. */
+function withLacksLeader(violation: LabTrace['violation']): LabTrace['violation'] {
+  if (violation?.rule !== 'liveness' || violation.lacksLeader !== undefined) return violation;
+  return { ...violation, lacksLeader: /^(?:No leader lasts|There is no leader)/.test(violation.text) };
 }
 
 function jsonOf(text: string): unknown {

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const ackBeforeFsync = {
   id: 'ack-before-fsync',
   slug: 'ack-before-fsync',
-  letter: 'T1',
   issues: [],
   edits: [{ plan: 'flushPlan', move: 'pass-on', before: 'fsync' }],
   properties: ['I-LOSS'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const ackedWriteNeverCommits = {
   id: 'acked-write-never-commits',
   slug: 'acked-write-never-commits',
-  letter: 'H35',
   issues: [],
   edits: [{ layer: 'zab', set: 'overlooksAckedWrite', to: true }],
   properties: ['I-LIVE'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const bestVoteNeverRepeated = {
   id: 'best-vote-never-repeated',
   slug: 'best-vote-never-repeated',
-  letter: 'H24',
   issues: [],
   edits: [
     { layer: 'zab', set: 'repeatsVoteOnlyInSilence', to: true },

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const broadcastToAckedOnly = {
   id: 'broadcast-to-acked-only',
   slug: 'broadcast-to-acked-only',
-  letter: 'T6',
   issues: [],
   edits: [
     { layer: 'zab', set: 'proposesToSyncing', to: false },

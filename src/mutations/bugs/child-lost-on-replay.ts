@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const childLostOnReplay = {
   id: 'child-lost-on-replay',
   slug: 'child-lost-on-replay',
-  letter: 'H9',
   issues: [4846],
   edits: [{ layer: 'server', set: 'existingChildRejoinsParent', to: false }],
   properties: ['I-TREE', 'I-LIN'],

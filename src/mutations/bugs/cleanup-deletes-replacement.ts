@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const cleanupDeletesReplacement = {
   id: 'cleanup-deletes-replacement',
   slug: 'cleanup-deletes-replacement',
-  letter: 'H28',
   issues: [],
   edits: [{ layer: 'server', set: 'cleansUpReplacement', to: true }],
   properties: ['I-REF'],

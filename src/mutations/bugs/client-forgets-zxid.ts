@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const clientForgetsZxid = {
   id: 'client-forgets-zxid',
   slug: 'client-forgets-zxid',
-  letter: 'T31',
   issues: [],
   edits: [{ layer: 'client', set: 'sendsLastZxid', to: false }],
   properties: ['I-MONO'],

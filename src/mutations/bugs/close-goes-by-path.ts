@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const sessionCloseDeletesByPath = {
   id: 'close-goes-by-path',
   slug: 'close-goes-by-path',
-  letter: 'T34',
   issues: [],
   edits: [{ layer: 'server', set: 'closeSparesNewOwners', to: false }],
   properties: ['I-EPH'],

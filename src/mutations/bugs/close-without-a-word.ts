@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const sessionCloseSkipsWatches = {
   id: 'close-without-a-word',
   slug: 'close-without-a-word',
-  letter: 'T35',
   issues: [],
   edits: [{ layer: 'server', set: 'closeSessionNames', to: 'applied' }],
   properties: ['I-WLOST'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const commitWithMinority = {
   id: 'commit-with-minority',
   slug: 'commit-with-minority',
-  letter: 'T2',
   issues: [],
   edits: [{ layer: 'zab', set: 'commits', to: (_isQuorum, acks) => acks.length >= 1 }],
   properties: ['I-LOSS'],

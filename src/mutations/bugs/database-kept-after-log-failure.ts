@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const databaseKeptAfterLogFailure = {
   id: 'database-kept-after-log-failure',
   slug: 'database-kept-after-log-failure',
-  letter: 'H6',
   issues: [4882],
   edits: [{ layer: 'zab', set: 'clearsDatabaseAfterFailure', to: false }],
   properties: ['I-LOG'],

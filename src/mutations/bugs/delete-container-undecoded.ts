@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const deleteContainerUndecoded = {
   id: 'delete-container-undecoded',
   slug: 'delete-container-undecoded',
-  letter: 'O5',
   issues: [],
   edits: [{ layer: 'server', set: 'decodesDeleteContainer', to: false }],
   properties: [],

@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const drainAfterFastForward = {
   id: 'drain-after-fast-forward',
   slug: 'drain-after-fast-forward',
-  letter: 'A21',
   issues: [],
   edits: [{ plan: 'learnerShutdownPlan', move: 'drain-sync', after: 'fast-forward' }],
   properties: ['I-REC'],

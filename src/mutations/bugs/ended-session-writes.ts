@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const endedSessionWrites = {
   id: 'ended-session-writes',
   slug: 'ended-session-writes',
-  letter: 'H33',
   issues: [],
   edits: [{ layer: 'server', set: 'takesEndedSessionForLocal', to: true }],
   properties: ['I-SESS'],

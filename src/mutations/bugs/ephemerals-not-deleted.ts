@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const ephemeralsNotDeleted = {
   id: 'ephemerals-not-deleted',
   slug: 'ephemerals-not-deleted',
-  letter: 'T15',
   issues: [],
   edits: [{ layer: 'server', set: 'ephemeralsDeletedOnClose', to: false }],
   properties: ['I-EPH'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const epochByOldVoters = {
   id: 'epoch-by-old-voters',
   slug: 'epoch-by-old-voters',
-  letter: 'H31',
   issues: [],
   edits: [{ layer: 'zab', set: 'discoveryIgnoresNextConfig', to: true }],
   properties: ['I-LOSS'],

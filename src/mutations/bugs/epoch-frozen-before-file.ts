@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const epochFinalizedBeforePersisted = {
   id: 'epoch-frozen-before-file',
   slug: 'epoch-frozen-before-file',
-  letter: 'H7',
   issues: [],
   edits: [{ layer: 'zab', set: 'freezesEpochBeforeFile', to: true }],
   properties: ['I-BOOT'],

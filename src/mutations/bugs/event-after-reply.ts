@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const watchEventAfterReply = {
   id: 'event-after-reply',
   slug: 'event-after-reply',
-  letter: 'T18',
   issues: [],
   edits: [{ layer: 'server', set: 'queuesEventsWithReplies', to: false }],
   properties: ['I-WORD'],

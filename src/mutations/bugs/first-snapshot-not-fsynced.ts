@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const firstSnapshotNotFsynced = {
   id: 'first-snapshot-not-fsynced',
   slug: 'first-snapshot-not-fsynced',
-  letter: 'H1',
   issues: [],
   edits: [{ layer: 'zab', set: 'syncsFirstSnapshot', to: false }],
   properties: ['I-BOOT'],

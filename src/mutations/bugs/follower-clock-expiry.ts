@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const followerClockExpiry = {
   id: 'follower-clock-expiry',
   slug: 'follower-clock-expiry',
-  letter: 'T22',
   issues: [],
   edits: [{ layer: 'server', set: 'learnersExpireSessions', to: true }],
   properties: ['I-SESS'],

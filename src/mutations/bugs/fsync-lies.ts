@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const fsyncLies = {
   id: 'fsync-lies',
   slug: 'fsync-lies',
-  letter: 'T26',
   issues: [],
   edits: [{ layer: 'kernel', set: 'fsyncIsDurable', to: false }],
   properties: ['I-LOSS'],

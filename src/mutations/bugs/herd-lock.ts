@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const thunderingHerdLock = {
   id: 'herd-lock',
   slug: 'herd-lock',
-  letter: 'T20',
   issues: [],
   edits: [{ layer: 'client', set: 'watchesInLine', to: 'parent' }],
   properties: ['I-RECIPE'],

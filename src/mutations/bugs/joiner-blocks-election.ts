@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const joinerBlocksElection = {
   id: 'joiner-blocks-election',
   slug: 'joiner-blocks-election',
-  letter: 'H29',
   issues: [],
   edits: [{ layer: 'zab', set: 'nonVoterRejectsShorterLog', to: true }],
   properties: ['I-STUCK'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const joinerRoundIgnored = {
   id: 'joiner-round-ignored',
   slug: 'joiner-round-ignored',
-  letter: 'H30',
   issues: [],
   edits: [{ layer: 'zab', set: 'dropsRoundOfEmptyVote', to: true }],
   properties: ['I-STUCK'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const joinRequiresProposedConfigQuorum = {
   id: 'joins-by-next-config',
   slug: 'joins-by-next-config',
-  letter: 'H23',
   issues: [],
   edits: [
     { layer: 'zab', set: 'joinsByNextConfig', to: true },

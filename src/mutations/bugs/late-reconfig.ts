@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const lateReconfig = {
   id: 'late-reconfig',
   slug: 'late-reconfig',
-  letter: 'H38',
   issues: [],
   edits: [{ layer: 'zab', set: 'reconfiguresAfterStepDown', to: true }],
   properties: ['I-LOSS'],

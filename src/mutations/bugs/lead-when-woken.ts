@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const lockTakenWithoutRecheck = {
   id: 'lead-when-woken',
   slug: 'lead-when-woken',
-  letter: 'T27',
   issues: [],
   edits: [{ layer: 'client', set: 'looksAgainWhenWoken', to: false }],
   properties: ['I-RECIPE'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const leaderAppliesOnPropose = {
   id: 'leader-applies-on-propose',
   slug: 'leader-applies-on-propose',
-  letter: 'T13',
   issues: [],
   edits: [{ layer: 'server', set: 'leaderAppliesAt', to: 'proposal' }],
   properties: ['I-UNC'],

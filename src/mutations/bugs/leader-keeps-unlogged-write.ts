@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const leaderKeepsUnloggedWrite = {
   id: 'leader-keeps-unlogged-write',
   slug: 'leader-keeps-unlogged-write',
-  letter: 'H32',
   issues: [],
   edits: [{ layer: 'zab', set: 'keepsUnloggedWrite', to: true }],
   properties: ['I-LOG'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const barrierLeftWithoutWaiting = {
   id: 'leave-at-once',
   slug: 'leave-at-once',
-  letter: 'T27-barrier',
   issues: [],
   edits: [{ layer: 'client', set: 'leavesWithOthers', to: false }],
   properties: ['I-RECIPE'],

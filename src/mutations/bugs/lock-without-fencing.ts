@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const lockWithoutFencing = {
   id: 'lock-without-fencing',
   slug: 'lock-without-fencing',
-  letter: 'T21',
   issues: [],
   edits: [{ layer: 'client', set: 'fencesWrites', to: false }],
   properties: ['I-MUTEX'],

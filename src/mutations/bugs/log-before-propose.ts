@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const logBeforePropose = {
   id: 'log-before-propose',
   slug: 'log-before-propose',
-  letter: 'T30',
   issues: [],
   edits: [{ layer: 'server', set: 'proposesBeforeLogging', to: false }],
   properties: ['I-INT'],

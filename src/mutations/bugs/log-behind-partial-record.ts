@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const logAppendedAfterPartialRecord = {
   id: 'log-behind-partial-record',
   slug: 'log-behind-partial-record',
-  letter: 'H18',
   issues: [],
   edits: [{ layer: 'zab', set: 'rollsAfterFailedWrite', to: false }],
   properties: ['I-LOSS'],

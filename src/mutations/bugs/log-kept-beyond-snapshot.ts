@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const logKeptBeyondSnapshot = {
   id: 'log-kept-beyond-snapshot',
   slug: 'log-kept-beyond-snapshot',
-  letter: 'H11',
   issues: [],
   edits: [{ layer: 'zab', set: 'cutsLogBeyondSnapshot', to: false }],
   properties: ['I-LOG'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const logReadAcrossHoles = {
   id: 'log-read-across-holes',
   slug: 'log-read-across-holes',
-  letter: 'H5',
   issues: [2846],
   edits: [{ layer: 'zab', set: 'readsLogAcrossHoles', to: true }],
   properties: ['I-LOG'],

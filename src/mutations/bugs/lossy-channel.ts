@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const lossyChannel = {
   id: 'lossy-channel',
   slug: 'lossy-channel',
-  letter: 'T11',
   issues: [],
   edits: [{ layer: 'kernel', set: 'losesPacket', to: (port, n) => port === 'quorum' && n % 20 === 0 }],
   properties: ['I-CODE', 'I-LOG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const newerEpochIgnored = {
   id: 'newer-epoch-ignored',
   slug: 'newer-epoch-ignored',
-  letter: 'H8',
   issues: [],
   edits: [{ layer: 'zab', set: 'stepsDownForNewerEpoch', to: false }],
   properties: ['I-LIVE'],

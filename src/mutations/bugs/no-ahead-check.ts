@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const noLearnerAheadCheck = {
   id: 'no-ahead-check',
   slug: 'no-ahead-check',
-  letter: 'T28',
   issues: [],
   edits: [{ layer: 'zab', set: 'refusesFollowerAhead', to: false }],
   properties: ['I-LOSS'],

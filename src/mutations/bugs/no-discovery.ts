@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const noDiscovery = {
   id: 'no-discovery',
   slug: 'no-discovery',
-  letter: 'T5',
   issues: [],
   edits: [{ layer: 'zab', set: 'epochNeedsQuorum', to: false }],
   properties: ['I-LEAD'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const noLastzxidCheck = {
   id: 'no-lastzxid-check',
   slug: 'no-lastzxid-check',
-  letter: 'T16',
   issues: [],
   edits: [{ layer: 'server', set: 'refusesClientAhead', to: false }],
   properties: ['I-MONO'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const noStepdown = {
   id: 'no-stepdown',
   slug: 'no-stepdown',
-  letter: 'T9',
   issues: [],
   edits: [{ layer: 'zab', set: 'stepsDownWithoutQuorum', to: false }],
   properties: ['I-LIVE'],

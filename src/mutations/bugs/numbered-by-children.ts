@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const sequenceNumberFromChildCount = {
   id: 'numbered-by-children',
   slug: 'numbered-by-children',
-  letter: 'T33',
   issues: [],
   edits: [{ layer: 'server', set: 'numbersBy', to: 'children' }],
   properties: ['I-TREE'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const oldQuorumOnly = {
   id: 'old-quorum-only',
   slug: 'old-quorum-only',
-  letter: 'G4',
   issues: [],
   edits: [{ layer: 'zab', set: 'needsBothQuorums', to: false }],
   properties: ['I-CFG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const outOfOrderCommit = {
   id: 'out-of-order-commit',
   slug: 'out-of-order-commit',
-  letter: 'T3',
   issues: [],
   edits: [{ layer: 'zab', set: 'commitsInOrder', to: false }],
   properties: ['I-CODE', 'I-PO'],

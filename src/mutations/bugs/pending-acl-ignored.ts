@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const pendingAclIgnored = {
   id: 'pending-acl-ignored',
   slug: 'pending-acl-ignored',
-  letter: 'O15',
   issues: [],
   edits: [{ layer: 'server', set: 'heedsPendingAcl', to: false }],
   properties: ['I-REF'],

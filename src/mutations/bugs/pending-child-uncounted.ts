@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const pendingChildUncounted = {
   id: 'pending-child-uncounted',
   slug: 'pending-child-uncounted',
-  letter: 'T32',
   issues: [],
   edits: [{ layer: 'server', set: 'countsPendingChildren', to: false }],
   properties: ['I-TREE'],

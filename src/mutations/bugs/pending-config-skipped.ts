@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const pendingConfigSkipped = {
   id: 'pending-config-skipped',
   slug: 'pending-config-skipped',
-  letter: 'H37',
   issues: [],
   edits: [{ layer: 'zab', set: 'skipsPendingConfig', to: true }],
   properties: ['I-CFG'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const pr1848 = {
   id: 'pr-1848',
   slug: 'synced-and-applied-epoch-first',
-  letter: 'P1',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', move: 'write-current-epoch', after: 'snapshot' },

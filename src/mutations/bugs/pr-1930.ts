@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const pr1930 = {
   id: 'pr-1930',
   slug: 'commits-matched-log-async',
-  letter: 'P2',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', replace: 'append-synced', by: 'enqueue-to-sync' },

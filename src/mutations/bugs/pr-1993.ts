@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const pr1993 = {
   id: 'pr-1993',
   slug: 'logged-before-ack-epoch-first',
-  letter: 'P3',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', insert: 'start-processors', before: 'append-synced' },

@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const pr2111 = {
   id: 'pr-2111',
   slug: 'logged-before-epoch-list-emptied',
-  letter: 'P4',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', insert: 'start-processors', before: 'append-synced' },

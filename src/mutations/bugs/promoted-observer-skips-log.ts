@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const promotedObserverSkipsLog = {
   id: 'promoted-observer-skips-log',
   slug: 'promoted-observer-skips-log',
-  letter: 'H34',
   issues: [],
   edits: [{ layer: 'zab', set: 'promotedObserverSkipsLog', to: true }],
   properties: ['I-LOSS'],

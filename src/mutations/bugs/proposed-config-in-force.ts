@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const uncommittedConfigActivated = {
   id: 'proposed-config-in-force',
   slug: 'proposed-config-in-force',
-  letter: 'H20',
   issues: [],
   edits: [{ layer: 'zab', set: 'activatesProposedConfig', to: true }],
   properties: ['I-CFG', 'I-LEAD'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const purgeBeforeSnapshotSynced = {
   id: 'purge-before-snapshot-synced',
   slug: 'purge-before-snapshot-synced',
-  letter: 'H14',
   issues: [],
   edits: [{ layer: 'zab', set: 'purgeSyncsSnapshot', to: false }],
   properties: ['I-BOOT'],

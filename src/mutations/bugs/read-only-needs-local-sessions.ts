@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const readOnlyNeedsLocalSessions = {
   id: 'read-only-needs-local-sessions',
   slug: 'read-only-needs-local-sessions',
-  letter: 'O16',
   issues: [],
   edits: [{ layer: 'server', set: 'readOnlySessions', to: 'if-enabled' }],
   properties: [],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const readOnlyServesUncommitted = {
   id: 'read-only-serves-uncommitted',
   slug: 'read-only-serves-uncommitted',
-  letter: 'H26',
   issues: [],
   edits: [{ layer: 'server', set: 'readOnlyHidesUncommitted', to: false }],
   properties: ['I-UNC'],

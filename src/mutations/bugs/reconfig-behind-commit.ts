@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const joiningServerMissesReconfig = {
   id: 'reconfig-behind-commit',
   slug: 'reconfig-behind-commit',
-  letter: 'O10',
   issues: [],
   edits: [{ layer: 'zab', set: 'activatesDuringSync', to: 'oldest' }],
   properties: ['I-CFG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const reconfigWithoutNewQuorum = {
   id: 'reconfig-unasked',
   slug: 'reconfig-unasked',
-  letter: 'T37',
   issues: [],
   edits: [
     { layer: 'server', set: 'reconfigAsksNewMembers', to: false },

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const reconfigWithoutHeader = {
   id: 'reconfig-without-header',
   slug: 'reconfig-without-header',
-  letter: 'O8',
   issues: [],
   edits: [{ layer: 'server', set: 'undecodableReconfigIsTxn', to: false }],
   properties: [],

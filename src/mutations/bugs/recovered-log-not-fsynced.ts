@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const recoveredLogNotFsynced = {
   id: 'recovered-log-not-fsynced',
   slug: 'recovered-log-not-fsynced',
-  letter: 'H3',
   issues: [],
   edits: [{ layer: 'zab', set: 'syncsRecoveredLog', to: false }],
   properties: ['I-LOSS'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const release380VersionString = {
   id: 'release-3.8.0',
   slug: 'release-3.8.0',
-  letter: 'O9',
   issues: [],
   edits: [{ layer: 'server', set: 'versionText', to: '3.8.0-zablab, built on 2024-12-29 17:54 UTC' }],
   properties: [],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const retryCreatesDuplicateZnode = {
   id: 'retry-duplicates',
   slug: 'retry-duplicates',
-  letter: 'F9',
   issues: [],
   edits: [{ layer: 'client', set: 'looksForOwnNode', to: false }],
   properties: ['I-RECIPE'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const rolledLogNotFsynced = {
   id: 'rolled-log-not-fsynced',
   slug: 'rolled-log-not-fsynced',
-  letter: 'H4',
   issues: [],
   edits: [{ layer: 'zab', set: 'syncsRolledLog', to: false }],
   properties: ['I-CODE', 'I-BOOT'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const rootTrackedUnderTwoPaths = {
   id: 'root-under-two-names',
   slug: 'root-under-two-names',
-  letter: 'H16',
   issues: [],
   edits: [{ layer: 'server', set: 'rootHasOneRecord', to: false }],
   properties: ['I-DIG'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const sequenceNumberSticks = {
   id: 'sequence-number-sticks',
   slug: 'sequence-number-sticks',
-  letter: 'H25',
   issues: [],
   edits: [{ layer: 'server', set: 'sequenceWraps', to: false }],
   properties: ['I-DIG'],

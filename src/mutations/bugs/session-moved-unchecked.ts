@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const sessionMovedUnchecked = {
   id: 'session-moved-unchecked',
   slug: 'session-moved-unchecked',
-  letter: 'T23',
   issues: [],
   edits: [{ layer: 'server', set: 'checksSessionOwner', to: false }],
   properties: ['I-FIFO'],

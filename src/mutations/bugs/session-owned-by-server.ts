@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const sessionOwnedByServer = {
   id: 'session-owned-by-server',
   slug: 'session-owned-by-server',
-  letter: 'H10',
   issues: [],
   edits: [
     { layer: 'server', set: 'ownerIsConnection', to: false },

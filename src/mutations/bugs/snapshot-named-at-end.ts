@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const snapshotNamedAfterFinalZxid = {
   id: 'snapshot-named-at-end',
   slug: 'snapshot-named-at-end',
-  letter: 'E6',
   issues: [],
   edits: [{ layer: 'zab', set: 'namesSnapshotAtEnd', to: true }],
   properties: ['I-DIG'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const snapshotOverwritesSameZxid = {
   id: 'snapshot-overwrites-its-like',
   slug: 'snapshot-overwrites-its-like',
-  letter: 'H2',
   issues: [],
   edits: [
     { layer: 'zab', set: 'overwritesSnapshots', to: true },

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const snapshotReadUncommitted = {
   id: 'snapshot-read-uncommitted',
   slug: 'snapshot-read-uncommitted',
-  letter: 'T24',
   issues: [],
   edits: [{ layer: 'server', set: 'snapshotReadsOutstanding', to: true }],
   properties: ['I-REC'],

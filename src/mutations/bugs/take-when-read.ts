@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const queueItemTakenDespiteFailedDelete = {
   id: 'take-when-read',
   slug: 'take-when-read',
-  letter: 'T27-queue',
   issues: [],
   edits: [{ layer: 'client', set: 'takesByDelete', to: false }],
   properties: ['I-RECIPE'],

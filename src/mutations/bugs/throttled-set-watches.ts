@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const throttledSetWatches = {
   id: 'throttled-set-watches',
   slug: 'throttled-set-watches',
-  letter: 'O18',
   issues: [],
   edits: [{ layer: 'server', set: 'throttlesSetWatches', to: true }],
   properties: ['I-WLOST'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const tornLastRecordBlocksStartup = {
   id: 'torn-middle-refused',
   slug: 'torn-middle-refused',
-  letter: 'H21',
   issues: [],
   edits: [{ layer: 'zab', set: 'readsUpToTornMiddle', to: false }],
   properties: ['I-BOOT'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const sessionHeartbeatsNotForwarded = {
   id: 'touches-untold',
   slug: 'touches-untold',
-  letter: 'T36',
   issues: [],
   edits: [{ layer: 'server', set: 'learnersTellTouches', to: false }],
   properties: ['I-EXP'],

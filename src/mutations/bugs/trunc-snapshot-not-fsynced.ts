@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const truncSnapshotNotFsynced = {
   id: 'trunc-snapshot-not-fsynced',
   slug: 'trunc-snapshot-not-fsynced',
-  letter: 'S9',
   issues: [],
   edits: [{ layer: 'zab', set: 'syncsSnapshotAfterTrunc', to: false }],
   properties: ['I-REC', 'I-LOSS'],

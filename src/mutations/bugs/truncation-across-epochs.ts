@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const truncationAcrossEpochs = {
   id: 'truncation-across-epochs',
   slug: 'truncation-across-epochs',
-  letter: 'H13',
   issues: [],
   edits: [{ layer: 'zab', set: 'truncatesIntoOtherHistory', to: true }],
   properties: ['I-REC'],

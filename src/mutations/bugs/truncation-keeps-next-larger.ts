@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const truncationKeepsExtraRecord = {
   id: 'truncation-keeps-next-larger',
   slug: 'truncation-keeps-next-larger',
-  letter: 'H12',
   issues: [],
   edits: [{ layer: 'zab', set: 'truncationKeepsNextLarger', to: true }],
   properties: ['I-LOG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const ackedTransactionsTruncated = {
   id: 'truncation-of-acked',
   slug: 'truncation-of-acked',
-  letter: 'H15',
   issues: [],
   edits: [{ layer: 'zab', set: 'cutsWhatWasAcked', to: true }],
   properties: ['I-LOSS'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const truncationOldestFirst = {
   id: 'truncation-oldest-first',
   slug: 'truncation-oldest-first',
-  letter: 'H19',
   issues: [],
   edits: [{ layer: 'zab', set: 'truncatesOldestFirst', to: true }],
   properties: ['I-REC'],

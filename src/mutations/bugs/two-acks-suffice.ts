@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const twoAcksSuffice = {
   id: 'two-acks-suffice',
   slug: 'two-acks-suffice',
-  letter: 'T38',
   issues: [],
   edits: [{ layer: 'zab', set: 'commits', to: (isQuorum, acks) => isQuorum || acks.length >= 2 }],
   properties: ['I-DUR'],

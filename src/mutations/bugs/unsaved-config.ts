@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const unsavedConfig = {
   id: 'unsaved-config',
   slug: 'unsaved-config',
-  letter: 'H36',
   issues: [],
   edits: [{ layer: 'zab', set: 'votesWithUnsavedConfig', to: true }],
   properties: ['I-LEAD'],

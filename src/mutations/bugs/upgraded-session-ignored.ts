@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const upgradedSessionIgnored = {
   id: 'upgraded-session-ignored',
   slug: 'upgraded-session-ignored',
-  letter: 'O20',
   issues: [],
   edits: [{ layer: 'server', set: 'servesRevalidatedSession', to: false }],
   properties: ['I-STUCK'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const commitMissedBeforeUptodate = {
   id: 'uptodate-commit-point',
   slug: 'uptodate-commit-point',
-  letter: 'T7',
   issues: [],
   edits: [{ layer: 'zab', set: 'commitsToSyncing', to: false }],
   properties: ['I-CODE'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const voteWithoutEpoch = {
   id: 'vote-without-epoch',
   slug: 'vote-without-epoch',
-  letter: 'T4',
   issues: [],
   edits: [
     {

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const watchAfterRead = {
   id: 'watch-after-read',
   slug: 'watch-after-read',
-  letter: 'T17',
   issues: [],
   edits: [{ layer: 'server', set: 'watchRegisteredWithRead', to: false }],
   properties: ['I-WLOST'],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const watchNotRearmed = {
   id: 'watch-not-rearmed',
   slug: 'watch-not-rearmed',
-  letter: 'T19',
   issues: [],
   edits: [{ layer: 'client', set: 'rearmsWatches', to: false }],
   properties: ['I-WLOST'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const writeWaitsForOldVoters = {
   id: 'write-waits-for-old-voters',
   slug: 'write-waits-for-old-voters',
-  letter: 'H27',
   issues: [],
   edits: [{ layer: 'zab', set: 'waitsForLostOldQuorum', to: true }],
   properties: ['I-LIVE'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1090 = {
   id: 'ZOOKEEPER-1090',
   slug: 'zxid-before-apply',
-  letter: 'E1',
   issues: [],
   edits: [{ layer: 'server', set: 'advancesZxidBeforeApply', to: true }],
   properties: ['I-REC'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1154 = {
   id: 'ZOOKEEPER-1154',
   slug: 'diff-without-trunc',
-  letter: 'B1',
   issues: [],
   edits: [{ layer: 'zab', set: 'looksForPeerZxid', to: false }],
   properties: ['I-LOG'],

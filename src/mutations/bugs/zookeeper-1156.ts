@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1156 = {
   id: 'ZOOKEEPER-1156',
   slug: 'truncate-too-much',
-  letter: 'B2',
   issues: [],
   edits: [{ layer: 'zab', set: 'truncationKeeps', to: (records) => records - 1 }],
   properties: ['I-CODE'],

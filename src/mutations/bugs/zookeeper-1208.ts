@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1208 = {
   id: 'ZOOKEEPER-1208',
   slug: 'ephemeral-after-close',
-  letter: 'D1',
   issues: [],
   edits: [{ layer: 'server', set: 'setsSessionClosingAtPrep', to: false }],
   properties: ['I-EPH'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1277 = {
   id: 'ZOOKEEPER-1277',
   slug: 'zxid-rollover',
-  letter: 'C12',
   issues: [4883],
   edits: [{ layer: 'zab', set: 'stepsDownAtLastCounter', to: false }],
   properties: ['I-PO'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1282 = {
   id: 'ZOOKEEPER-1282',
   slug: 'late-epoch-and-unlogged-commits',
-  letter: 'A17',
   issues: [1264],
   edits: [
     { layer: 'zab', set: 'logsAfterNewLeader', to: false },

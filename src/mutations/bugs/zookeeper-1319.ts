@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1319 = {
   id: 'ZOOKEEPER-1319',
   slug: 'lastproposed-not-initialised',
-  letter: 'A19',
   issues: [],
   edits: [
     { layer: 'zab', set: 'initialisesLastProposed', to: false },

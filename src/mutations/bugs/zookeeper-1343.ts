@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1343 = {
   id: 'ZOOKEEPER-1343',
   slug: 'epoch-not-strictly-greater',
-  letter: 'C3',
   issues: [],
   edits: [{ layer: 'zab', set: 'raisesEpoch', to: (lastAcceptedEpoch, epoch) => lastAcceptedEpoch > epoch }],
   properties: ['I-LIVE'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1367 = {
   id: 'ZOOKEEPER-1367',
   slug: 'sync-txns-bypass-session-table',
-  letter: 'D3',
   issues: [],
   edits: [{ layer: 'server', set: 'syncFeedsSessionTable', to: false }],
   properties: ['I-SESS'],

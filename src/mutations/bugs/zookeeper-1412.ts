@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1412 = {
   id: 'ZOOKEEPER-1412',
   slug: 'reply-zxid-not-last-processed',
-  letter: 'F3',
   issues: [],
   edits: [{ layer: 'server', set: 'replyZxid', to: 'request' }],
   properties: ['I-MONO'],

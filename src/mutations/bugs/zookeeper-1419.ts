@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1419 = {
   id: 'ZOOKEEPER-1419',
   slug: 'vote-order-not-total',
-  letter: 'C7',
   issues: [],
   edits: [
     {

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1496 = {
   id: 'ZOOKEEPER-1496',
   slug: 'expire-removes-session-first',
-  letter: 'D2',
   issues: [],
   edits: [{ layer: 'server', set: 'expiryMarksClosing', to: false }],
   properties: ['I-EPH'],

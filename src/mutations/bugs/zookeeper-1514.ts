@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1514 = {
   id: 'ZOOKEEPER-1514',
   slug: 'checkleader-ignores-round',
-  letter: 'C8',
   issues: [],
   edits: [{ layer: 'zab', set: 'checksLeaderRound', to: false }],
   properties: ['I-LIVE'],

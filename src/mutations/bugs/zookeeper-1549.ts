@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1549 = {
   id: 'ZOOKEEPER-1549',
   slug: 'dirty-snapshot-survives-trunc',
-  letter: 'B4',
   issues: [1558, 2832, 4837],
   edits: [
     { plan: 'leaderLoadPlan', insert: 'snapshot', before: 'end' },

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1573 = {
   id: 'ZOOKEEPER-1573',
   slug: 'parent-missing-on-replay',
-  letter: 'E5',
   issues: [1333],
   edits: [{ layer: 'zab', set: 'replaysWithoutParent', to: false }],
   properties: ['I-BOOT'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1653 = {
   id: 'ZOOKEEPER-1653',
   slug: 'epoch-file-crash-window',
-  letter: 'C5',
   issues: [2354, 4269],
   edits: [{ layer: 'zab', set: 'startsWithUnfinishedEpoch', to: false }],
   properties: ['I-BOOT'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper1863 = {
   id: 'ZOOKEEPER-1863',
   slug: 'commit-before-queued-request',
-  letter: 'F1',
   issues: [],
   edits: [{ layer: 'server', set: 'drainsRequestsBeforeCommit', to: false }],
   properties: ['I-LIVE'],

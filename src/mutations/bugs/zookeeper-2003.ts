@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2003 = {
   id: 'ZOOKEEPER-2003',
   slug: 'directory-not-synced',
-  letter: 'H22',
   issues: [],
   edits: [{ layer: 'kernel', set: 'fsyncKeepsNames', to: false }],
   properties: ['I-LOSS'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2172 = {
   id: 'ZOOKEEPER-2172',
   slug: 'commitandactivate-ignored-in-sync',
-  letter: 'G1',
   issues: [],
   edits: [{ layer: 'zab', set: 'activatesDuringSync', to: 'before-newleader' }],
   properties: ['I-CFG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2212 = {
   id: 'ZOOKEEPER-2212',
   slug: 'config-from-stale-notification',
-  letter: 'G2',
   issues: [],
   edits: [{ layer: 'zab', set: 'takesConfigWhileLed', to: true }],
   properties: ['I-LIVE'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2307 = {
   id: 'ZOOKEEPER-2307',
   slug: 'epoch-memory-before-file',
-  letter: 'C6',
   issues: [],
   edits: [{ layer: 'zab', set: 'assignsEpochBeforeFile', to: true }],
   properties: ['I-BOOT'],

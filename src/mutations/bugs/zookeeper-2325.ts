@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2325 = {
   id: 'ZOOKEEPER-2325',
   slug: 'trust-empty-snapshot',
-  letter: 'B6',
   issues: [3644, 3781],
   edits: [{ layer: 'zab', set: 'trustsEmptySnapshot', to: true }],
   properties: ['I-REC'],

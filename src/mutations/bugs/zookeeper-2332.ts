@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2332 = {
   id: 'ZOOKEEPER-2332',
   slug: 'empty-log-unreadable',
-  letter: 'H17',
   issues: [],
   edits: [{ layer: 'zab', set: 'readsPastEmptyLog', to: false }],
   properties: ['I-BOOT'],

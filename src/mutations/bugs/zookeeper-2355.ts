@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2355 = {
   id: 'ZOOKEEPER-2355',
   slug: 'lastprocessed-before-apply',
-  letter: 'A15',
   issues: [],
   edits: [{ layer: 'zab', set: 'diffSetsLastProcessed', to: true }],
   properties: ['I-LOG'],

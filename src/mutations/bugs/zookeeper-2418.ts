@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2418 = {
   id: 'ZOOKEEPER-2418',
   slug: 'txnlog-committedlog-gap',
-  letter: 'B7',
   issues: [],
   edits: [{ layer: 'zab', set: 'detectsLogGap', to: false }],
   properties: ['I-CODE'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2590 = {
   id: 'ZOOKEEPER-2590',
   slug: 'exists-without-acl',
-  letter: 'O1',
   issues: [],
   edits: [{ layer: 'server', set: 'existsChecksAcl', to: false }],
   properties: [],

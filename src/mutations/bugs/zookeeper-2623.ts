@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2623 = {
   id: 'ZOOKEEPER-2623',
   slug: 'check-outside-multi',
-  letter: 'O2',
   issues: [],
   edits: [{ layer: 'server', set: 'servesTopLevelCheck', to: true }],
   properties: ['I-BOOT'],

@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2678 = {
   id: 'ZOOKEEPER-2678',
   slug: 'snapshot-after-every-sync',
-  letter: 'A22',
   issues: [],
   edits: [
     { layer: 'zab', set: 'needsSnapshotAfter', to: () => true },

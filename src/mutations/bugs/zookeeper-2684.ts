@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2684 = {
   id: 'ZOOKEEPER-2684',
   slug: 'session-moved-commit',
-  letter: 'F4',
   issues: [],
   edits: [{ layer: 'server', set: 'appliesForeignCommits', to: false }],
   properties: ['I-CODE'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2845 = {
   id: 'ZOOKEEPER-2845',
   slug: 'retain-db-without-fastforward',
-  letter: 'A7',
   issues: [],
   edits: [
     { plan: 'learnerShutdownPlan', remove: 'fast-forward' },

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2872 = {
   id: 'ZOOKEEPER-2872',
   slug: 'snap-not-fsynced',
-  letter: 'A23',
   issues: [],
   edits: [{ layer: 'zab', set: 'syncsSnapshotAfterSnap', to: false }],
   properties: ['I-LOSS'],

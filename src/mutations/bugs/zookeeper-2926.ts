@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2926 = {
   id: 'ZOOKEEPER-2926',
   slug: 'session-in-db-before-commit',
-  letter: 'D5',
   issues: [],
   edits: [{ layer: 'server', set: 'sessionEntersTableAtCommit', to: false }],
   properties: ['I-SESS'],

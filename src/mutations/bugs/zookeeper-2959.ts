@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper2959 = {
   id: 'ZOOKEEPER-2959',
   slug: 'observer-counted-in-quorum',
-  letter: 'C11',
   issues: [764],
   edits: [{ layer: 'zab', set: 'countsObserversInDiscovery', to: true }],
   properties: ['I-LIVE'],

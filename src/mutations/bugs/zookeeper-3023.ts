@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3023 = {
   id: 'ZOOKEEPER-3023',
   slug: 'serve-before-catchup',
-  letter: 'A6',
   issues: [],
   edits: [{ layer: 'zab', set: 'appliesSyncedBeforeAck', to: false }],
   properties: ['I-CODE'],

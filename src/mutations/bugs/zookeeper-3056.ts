@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3056 = {
   id: 'ZOOKEEPER-3056',
   slug: 'no-first-snapshot',
-  letter: 'B11',
   issues: [],
   edits: [{ layer: 'zab', set: 'savesEmptyDatabase', to: false }],
   properties: ['I-BOOT'],

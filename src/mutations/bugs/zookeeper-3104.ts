@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3104 = {
   id: 'ZOOKEEPER-3104',
   slug: 'newleader-before-snap',
-  letter: 'A14',
   issues: [],
   edits: [{ plan: 'learnerSyncPlan', move: 'queue-newleader', before: 'send-snapshot' }],
   properties: ['I-REC'],

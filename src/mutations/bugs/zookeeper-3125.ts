@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3125 = {
   id: 'ZOOKEEPER-3125',
   slug: 'delete-replay-skips-pzxid',
-  letter: 'E3',
   issues: [],
   edits: [{ layer: 'server', set: 'deleteOfMissingRaisesPzxid', to: false }],
   properties: ['I-REC'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3127 = {
   id: 'ZOOKEEPER-3127',
   slug: 'multi-advances-zxid-per-subop',
-  letter: 'E2',
   issues: [],
   edits: [{ layer: 'server', set: 'multiAdvancesZxidPerSubop', to: true }],
   properties: ['I-REC'],

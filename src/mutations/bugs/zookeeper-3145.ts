@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3145 = {
   id: 'ZOOKEEPER-3145',
   slug: 'close-replay-skips-pzxid',
-  letter: 'E4',
   issues: [],
   edits: [{ layer: 'server', set: 'closeSessionNames', to: 'none' }],
   properties: ['I-REC'],

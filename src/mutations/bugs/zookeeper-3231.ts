@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3231 = {
   id: 'ZOOKEEPER-3231',
   slug: 'purge-counts-invalid-snapshots',
-  letter: 'B10',
   issues: [],
   edits: [{ layer: 'zab', set: 'purgeCountsValidSnapshots', to: false }],
   properties: ['I-BOOT'],

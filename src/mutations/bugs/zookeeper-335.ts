@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper335 = {
   id: 'ZOOKEEPER-335',
   slug: 'no-epoch-files',
-  letter: 'C1',
   issues: [1081, 1082],
   edits: [{ layer: 'zab', set: 'keepsEpochFiles', to: false }],
   properties: ['I-LEAD'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3534 = {
   id: 'ZOOKEEPER-3534',
   slug: 'answers-to-answers',
-  letter: 'E7',
   issues: [],
   edits: [{ layer: 'zab', set: 'answersNonVotersAlways', to: true }],
   properties: [],

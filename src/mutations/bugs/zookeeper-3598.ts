@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3598 = {
   id: 'ZOOKEEPER-3598',
   slug: 'commit-thread-outlives-shutdown',
-  letter: 'A16',
   issues: [],
   edits: [
     { plan: 'learnerShutdownPlan', remove: 'join-commit' },

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3642 = {
   id: 'ZOOKEEPER-3642',
   slug: 'diff-after-partial-snap',
-  letter: 'A11',
   issues: [],
   edits: [{ layer: 'zab', set: 'clearsDatabaseAfterSnap', to: false }],
   properties: ['I-LOG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3701 = {
   id: 'ZOOKEEPER-3701',
   slug: 'trunc-failure-ignored',
-  letter: 'B5',
   issues: [],
   edits: [{ layer: 'zab', set: 'exitsWhenNotTruncated', to: false }],
   properties: ['I-LOG', 'I-AGR'],

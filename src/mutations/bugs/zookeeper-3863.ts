@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3863 = {
   id: 'ZOOKEEPER-3863',
   slug: 'read-only-session-in-database',
-  letter: 'D7',
   issues: [],
   edits: [{ layer: 'server', set: 'readOnlySessions', to: 'in-database' }],
   properties: ['I-SESS'],

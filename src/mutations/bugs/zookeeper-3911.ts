@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper3911 = {
   id: 'ZOOKEEPER-3911',
   slug: 'ack-newleader-before-log',
-  letter: 'A1',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', remove: 'append-synced' },

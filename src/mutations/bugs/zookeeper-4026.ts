@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4026 = {
   id: 'ZOOKEEPER-4026',
   slug: 'create2-in-multi',
-  letter: 'O3',
   issues: [],
   edits: [{ layer: 'server', set: 'multiKeepsCreateOperation', to: false }],
   properties: [],

@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4240 = {
   id: 'ZOOKEEPER-4240',
   slug: 'no-ipv6-acl',
-  letter: 'O7',
   issues: [],
   edits: [{ layer: 'server', set: 'aclTakesIpv6', to: false }],
   properties: [],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4306 = {
   id: 'ZOOKEEPER-4306',
   slug: 'close-session-too-long',
-  letter: 'O17',
   issues: [],
   edits: [{ layer: 'zab', set: 'readsLongCloseSession', to: false }],
   properties: ['I-BOOT'],

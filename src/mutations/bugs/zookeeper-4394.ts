@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4394 = {
   id: 'ZOOKEEPER-4394',
   slug: 'commit-in-sync-npe',
-  letter: 'A5',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', insert: 'start-processors', before: 'append-synced' },

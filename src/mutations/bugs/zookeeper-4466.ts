@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4466 = {
   id: 'ZOOKEEPER-4466',
   slug: 'one-watch-mode-per-path',
-  letter: 'W1',
   issues: [],
   edits: [{ layer: 'server', set: 'watchModes', to: 'last-set' }],
   properties: ['I-WLOST'],

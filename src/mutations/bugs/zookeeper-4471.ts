@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4471 = {
   id: 'ZOOKEEPER-4471',
   slug: 'watches-removed-by-table',
-  letter: 'W2',
   issues: [4472],
   edits: [{ layer: 'server', set: 'watcherTypes', to: 'by-table' }],
   properties: [],

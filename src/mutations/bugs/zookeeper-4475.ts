@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4475 = {
   id: 'ZOOKEEPER-4475',
   slug: 'recursive-watch-gets-children-event',
-  letter: 'F7',
   issues: [],
   edits: [{ layer: 'client', set: 'recursiveHearsOfChildren', to: true }],
   properties: [],

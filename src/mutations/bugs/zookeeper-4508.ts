@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4508 = {
   id: 'ZOOKEEPER-4508',
   slug: 'client-never-gives-up',
-  letter: 'F10',
   issues: [4923],
   edits: [{ layer: 'client', set: 'declaresExpiry', to: false }],
   properties: [],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4537 = {
   id: 'ZOOKEEPER-4537',
   slug: 'lost-wakeup-in-commit',
-  letter: 'F2',
   issues: [],
   edits: [{ layer: 'server', set: 'looksBeforeSleeping', to: false }],
   properties: ['I-LIVE'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4643 = {
   id: 'ZOOKEEPER-4643',
   slug: 'epoch-before-history',
-  letter: 'A3',
   issues: [],
   edits: [{ plan: 'newLeaderPlan', move: 'write-current-epoch', after: 'snapshot' }],
   properties: ['I-LOSS'],

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4646 = {
   id: 'ZOOKEEPER-4646',
   slug: 'log-async-before-ack',
-  letter: 'A2',
   issues: [4785],
   edits: [
     { plan: 'newLeaderPlan', replace: 'append-synced', by: 'enqueue-to-sync' },

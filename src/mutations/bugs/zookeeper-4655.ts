@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4655 = {
   id: 'ZOOKEEPER-4655',
   slug: 'event-without-zxid',
-  letter: 'W3',
   issues: [],
   edits: [{ layer: 'server', set: 'eventCarriesZxid', to: false }],
   properties: [],

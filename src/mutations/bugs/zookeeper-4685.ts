@@ -9,7 +9,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4685 = {
   id: 'ZOOKEEPER-4685',
   slug: 'proposal-ack-overtakes-newleader-ack',
-  letter: 'A4',
   issues: [],
   edits: [
     { plan: 'newLeaderPlan', replace: 'append-synced', by: 'enqueue-to-sync' },

@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4712 = {
   id: 'ZOOKEEPER-4712',
   slug: 'shutdown-leaks-sync-thread',
-  letter: 'A8',
   issues: [4541],
   edits: [{ plan: 'learnerShutdownPlan', remove: 'drain-sync' }],
   properties: ['I-LOG'],

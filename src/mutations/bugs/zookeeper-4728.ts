@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4728 = {
   id: 'ZOOKEEPER-4728',
   slug: 'leader-keeps-own-address',
-  letter: 'O19',
   issues: [],
   edits: [{ layer: 'zab', set: 'leaderResolvesOwnName', to: false }],
   properties: [],

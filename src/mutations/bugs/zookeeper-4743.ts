@@ -4,7 +4,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4743 = {
   id: 'ZOOKEEPER-4743',
   slug: 'version-minus-one',
-  letter: 'O4',
   issues: [],
   edits: [{ layer: 'server', set: 'skipsVersionMinusOne', to: false }],
   properties: [],

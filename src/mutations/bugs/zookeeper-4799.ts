@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4799 = {
   id: 'ZOOKEEPER-4799',
   slug: 'event-without-read-permission',
-  letter: 'W4',
   issues: [],
   edits: [{ layer: 'server', set: 'checksReadOfWatchers', to: false }],
   properties: [],

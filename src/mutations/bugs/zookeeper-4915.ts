@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4915 = {
   id: 'ZOOKEEPER-4915',
   slug: 'unused-containers-kept',
-  letter: 'O6',
   issues: [],
   edits: [{ layer: 'server', set: 'containerMaxNeverUsedIntervalMs', to: 0 }],
   properties: [],

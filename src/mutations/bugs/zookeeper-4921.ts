@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4921 = {
   id: 'ZOOKEEPER-4921',
   slug: 'new-client-gives-up',
-  letter: 'F11',
   issues: [],
   edits: [{ layer: 'client', set: 'expiresWithoutSession', to: true }],
   properties: [],

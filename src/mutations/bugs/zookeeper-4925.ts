@@ -8,7 +8,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper4925 = {
   id: 'ZOOKEEPER-4925',
   slug: 'sync-leaves-hole-in-committed-log',
-  letter: 'A20',
   issues: [],
   edits: [
     { layer: 'zab', set: 'cachesSyncedTxns', to: false },

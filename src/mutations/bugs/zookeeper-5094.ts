@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper5094 = {
   id: 'ZOOKEEPER-5094',
   slug: 'retain-db-after-partial-trunc',
-  letter: 'A12',
   issues: [],
   edits: [{ layer: 'zab', set: 'clearsDatabaseAfterTrunc', to: false }],
   properties: ['I-LOG'],

@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper962 = {
   id: 'ZOOKEEPER-962',
   slug: 'diff-and-forwarding-not-atomic',
-  letter: 'A18',
   issues: [],
   edits: [{ plan: 'learnerSyncPlan', move: 'start-forwarding', before: 'send-snapshot' }],
   properties: ['I-LOG'],

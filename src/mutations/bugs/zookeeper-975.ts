@@ -7,7 +7,6 @@ import type { Mutation } from '../mutation.ts';
 export const zookeeper975 = {
   id: 'ZOOKEEPER-975',
   slug: 'fle-accept-full-view',
-  letter: 'C13',
   issues: [],
   edits: [{ layer: 'zab', set: 'endsElectionAtFullView', to: true }],
   properties: ['I-LIVE'],

@@ -5,6 +5,7 @@
 
 import { findMutation, sortMutations } from '../../mutations/catalog.ts';
 import { presetMutations } from '../../mutations/presets.ts';
+import { replaceBugCodes } from '../../scenario/former/bug-codes.ts';
 import { deltaDebug } from './delta-debugging.ts';
 import { parseNameList, asText, withKey, type PlainMapping } from './document.ts';
 import { tryAcceptCandidate, withoutMutations, type ShrinkState } from './state.ts';
@@ -18,7 +19,7 @@ export function* shrinkMutations(shrinking: ShrinkState): Generator<void> {
 /** Returns the ids of all active mutations, including those of the preset. */
 export function activeMutationIds(document: PlainMapping): string[] {
   const ofPreset = presetMutations(asText(document['preset']) ?? 'fixed') ?? [];
-  const added = parseNameList(document['mutations']).flatMap((name) => findMutation(name) ?? []);
+  const added = replaceBugCodes(parseNameList(document['mutations'])).flatMap((name) => findMutation(name) ?? []);
   return sortMutations([...ofPreset, ...added]).map(({ id }) => id);
 }
 

@@ -11,6 +11,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
+import { replaceBugCodes } from '../../scenario/former/bug-codes.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, scenarioFromPlainData, type Scenario } from '../../scenario/parse-scenario.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
@@ -183,7 +184,7 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
     ...rest
   } = plain;
 
-  const named = parseNameList(mutations);
+  const named = replaceBugCodes(parseNameList(mutations));
   const script = scriptLinesOf(plain).filter(
     (line) => !('say' in line) && !('check' in line) && asText(line['off']) !== 'true',
   );

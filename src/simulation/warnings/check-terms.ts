@@ -8,7 +8,7 @@ import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { RESULT_NAMES } from '../../scenario/result-match.ts';
 import { resolveChild } from '../conditions/znode-facts.ts';
-import { expectedNotePatterns, namesNodes, operandPath } from '../note-match.ts';
+import { expectedNotePatterns, namesNodes } from '../note-match.ts';
 import { listWrittenConditions } from './misread-values.ts';
 import { isOptionalField } from './optional-fields.ts';
 
@@ -127,7 +127,7 @@ function traceTerms(expectation: Expectation): Term[] {
 function operandTerms(match: NoteMatch): Term[] {
   const { note = '', at: _, ...operands } = match;
   return Object.entries(operands).flatMap(([key, value]): Term[] => {
-    const operand = operandPath(key);
+    const operand = key.split('.');
     // An inner object's fields depend on its kind, as an operation's do.
     const fields = operand.map((wanted, depth): Term => ({
       source: { is: 'note-field', note, operand: operand.slice(0, depth) },

@@ -107,8 +107,6 @@ interface UnmodeledReport {
 
 /** Cataloged bug that no mutation reproduces. */
 interface UnmodeledBug {
-  /** Letter and number of the bug in the catalog. */
-  readonly letter: string;
   readonly slug: string;
   readonly reports: readonly UnmodeledReport[];
   readonly reason: string;
@@ -116,13 +114,11 @@ interface UnmodeledBug {
 
 export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
   {
-    letter: 'A9',
     slug: 'log-async-before-ack and epoch-before-history',
     reports: [{ issue: 4785, title: 'Follower loses transactions in a race during a DIFF', versions: '' }],
     reason: "it's the combination of ZOOKEEPER-4646 and ZOOKEEPER-4643, not a separate bug",
   },
   {
-    letter: 'B9',
     slug: 'readonly-zxid',
     reports: [
       { issue: 3526, title: "Read-only server's low zxids can truncate committed writes", versions: '3.4.0-3.6.4' },
@@ -131,7 +127,6 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
       "it depends on ZOOKEEPER-3863 and was fixed with it in 3.7.0. Real read-only servers gave their clients' sessions low zxids, and simulated ones assign none",
   },
   {
-    letter: 'C10',
     slug: 'disloyal-voter',
     reports: [
       { issue: 3109, title: 'Leader waits out initLimit for a voter that changed its vote', versions: '3.4.0-3.5.10' },
@@ -140,14 +135,12 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
       'the fix is off unless zookeeper.leader.maxTimeToWaitForEpoch is set (ELEC-08, DISC-30), so master waits as long as earlier releases',
   },
   {
-    letter: 'C14',
     slug: 'blocking-election-connect',
     reports: [SILENT_HOST_BUG],
     reason:
       'every preset connects in the background, as the fixed releases do. A run in which an affected one tries a silent host gets a warning',
   },
   {
-    letter: 'D6',
     slug: 'local-session-upgrade-race',
     reports: [
       { issue: 3471, title: 'Upgrading a local session can orphan ephemeral znodes', versions: '3.5.0-3.5.10' },
@@ -156,7 +149,6 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     reason: "local sessions are modeled as they've worked since 3.6.0, which includes this fix",
   },
   {
-    letter: 'E5',
     slug: 'acl-missing-on-replay',
     reports: [
       {
@@ -179,7 +171,6 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
       "each simulated znode holds its own ACL, so there's no ACL cache for a fuzzy snapshot to get out of step with. The missing-parent case is ZOOKEEPER-1573",
   },
   {
-    letter: 'E8',
     slug: 'acl-cache-locked-by-snapshot',
     reports: [
       {
@@ -191,28 +182,24 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     reason: 'simulated servers have no ACL cache or lock, so they keep committing while a snapshot stalls',
   },
   {
-    letter: 'G5',
     slug: 'removed-leader-keeps-committing',
     reports: [],
     reason:
       "it's harmless. The next leader learns that it's taking over only after it has logged all of the old leader's proposals, and whatever the old leader still commits has a quorum of the new members",
   },
   {
-    letter: 'G6',
     slug: 'edited-members',
     reports: [EDITED_MEMBERS_BUG],
     reason:
       'every preset treats edited members as the fixed releases do. A script that edits them on an affected preset gets a warning',
   },
   {
-    letter: 'T10',
     slug: 'follower-accepts-old-leader',
     reports: [],
     reason:
       "a server connects only to the leader that a quorum names, and a quorum in a newer epoch doesn't name the old leader, so the case that the LEADERINFO check guards against never occurs",
   },
   {
-    letter: 'T12',
     slug: 'serve-at-newleader',
     reports: [],
     reason:

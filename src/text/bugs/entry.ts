@@ -7,7 +7,6 @@ export interface BugCatalogEntry {
   readonly id: string;
   readonly slug: string;
   /** Letter and number of the bug in the catalog. */
-  readonly letter: string;
   /** Numbers of other issues that report the same bug. */
   readonly issues: readonly number[];
   readonly title: string;
@@ -34,7 +33,7 @@ export function makeBugCatalogEntry(
   mutation: Mutation,
   summary: { readonly name: string; readonly about: string } | null,
 ): BugCatalogEntry {
-  const { id, slug, letter, issues, properties, harm, versions, difficulty } = mutation;
+  const { id, slug, issues, properties, harm, versions, difficulty } = mutation;
   const { title, symptom } = MUTATION_TEXT[id] ?? { title: summary?.name ?? slug, symptom: summary?.about ?? '' };
-  return { id, slug, letter, issues, title, symptom, breaks: properties, harm, versions, difficulty };
+  return { id, slug, issues, title, symptom, breaks: properties, harm, versions, difficulty };
 }

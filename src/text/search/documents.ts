@@ -10,7 +10,6 @@ export function scenarioDocument(id: string, title: string, about: string): Sear
 export function bugDocument({
   id,
   slug,
-  letter,
   issues,
   title,
   symptom,
@@ -25,7 +24,7 @@ export function bugDocument({
     key: id,
     title,
     about: symptom,
-    names: [slug, letter, ...numbers],
+    names: [slug, ...numbers],
     topics: [bugScenarioId({ id }), ...breaks],
     versions,
   };

@@ -16,7 +16,7 @@ export interface SearchDocument {
   readonly key: string;
   readonly title: string;
   readonly about: string;
-  /** Alternative names, such as the slug, the catalog letter and issue numbers. */
+  /** Alternative names, such as the slug and issue numbers. */
   readonly names: readonly string[];
   /** Names by which a topic can refer to the entry: its scenario, its setting, or the properties that it violates. */
   readonly topics: readonly string[];

@@ -30,12 +30,10 @@ test('every mutation has a title, symptom, and difficulty, and every unmodeled b
   }
 
   expect(mutations).toContainEqual(
-    expect.objectContaining({ letter: 'C3', title: expect.stringContaining('ZOOKEEPER-1343'), difficulty: 1 }),
+    expect.objectContaining({ title: expect.stringContaining('ZOOKEEPER-1343'), difficulty: 1 }),
   );
 
-  expect(notModelled).toContainEqual(expect.objectContaining({ letter: 'B9', issues: [3526] }));
-  const letters = new Set(mutations.map(({ letter }) => letter));
-  expect(notModelled.filter(({ letter, slug }) => letters.has(letter) && slug !== 'acl-missing-on-replay')).toEqual([]);
+  expect(notModelled).toContainEqual(expect.objectContaining({ slug: 'readonly-zxid', issues: [3526] }));
 });
 
 test('list presets prints only the presets', async () => {

@@ -176,12 +176,12 @@ describe('option precedence', () => {
     expect(replay).toBe('zablab run - --seed 00x --preset fixed --mode fine --until 1s');
   });
 
-  test('--bug replaces the list, accepts none, and takes a slug or letter in place of an ID', async () => {
+  test('--bug replaces the list, accepts none, and takes a slug in place of an ID', async () => {
     const mutated = `${file}mutations: ZOOKEEPER-4643\n`;
     expect((await json(['-'], mutated)).mutations).toEqual(['ZOOKEEPER-4643']);
     const none = await json(['-', '--bug', 'none'], mutated);
     expect(none).toMatchObject({ mutations: [], replay: expect.stringContaining('--bug none') });
-    expect((await json(['-', '--bug', 'diff-without-trunc', '--bug', 'a3'], mutated)).mutations).toEqual([
+    expect((await json(['-', '--bug', 'diff-without-trunc', '--bug', 'zookeeper-4643'], mutated)).mutations).toEqual([
       'ZOOKEEPER-4643',
       'ZOOKEEPER-1154',
     ]);
@@ -252,7 +252,7 @@ describe('run accepts', () => {
 describe('--trace', () => {
   const folder = newFolder();
 
-  test('records whether a fault was applied, also as the legacy field `bit`, and expectations can match either', async () => {
+  test('records whether a fault was applied, which a stored scenario may call `bit`', async () => {
     const file = join(folder, 'fault.ndjson');
     const stdin =
       `${election}  - trace: { note: acted, applied: true }\n  - trace: { note: acted, bit: true }\n`.replace(
@@ -261,18 +261,17 @@ describe('--trace', () => {
       );
     expect((await zablab(['run', '-', '--trace', file], { stdin })).code).toBe(0);
     expect(readFileSync(file, 'utf8')).toMatch(
-      /"type":"acted","action":\{"type":"kill"[^}]*\},"applied":true,"upshot":"done","bit":true\}/,
+      /"type":"acted","action":\{"type":"kill"[^}]*\},"applied":true,"upshot":"done"\}/,
     );
   });
 
-  test("records a command's output, also as the legacy field `told`, and expectations can match either", async () => {
+  test("records a command's output, which a stored scenario may call `told`", async () => {
     const file = join(folder, 'output.ndjson');
     const match = (name: string): string => `  - trace: { note: client-sequence-done, ${name}.0.path: / }\n`;
     const script = '  - until: alice is connected\n  - alice: ls -R /\n';
     const stdin = `name: Output\nclients: [alice]\nscript:\n${script}expect:\n${match('output')}${match('told')}`;
     expect((await zablab(['run', '-', '--trace', file], { stdin })).code).toBe(0);
-    const [, output] = /"type":"client-sequence-done".*"output":(\[.*?\])/.exec(readFileSync(file, 'utf8')) ?? [];
-    expect(readFileSync(file, 'utf8')).toContain(`"output":${output},"told":${output}`);
+    expect(readFileSync(file, 'utf8')).toMatch(/"type":"client-sequence-done".*"output":\[/);
   });
 
   test('writes a line for the run and one for each event, and does not change the run', async () => {

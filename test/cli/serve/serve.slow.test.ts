@@ -137,7 +137,6 @@ describe('zablab fault', () => {
     await say('start: s3', 0);
     expect(JSON.parse((await fault('start: s3', '--json')).out)).toMatchObject({
       applied: false,
-      bit: false,
       already: true,
     });
 

@@ -29,10 +29,10 @@ export const CORRECT: Readonly<Record<string, string>> = {
     ['startsWith(`${zk.name}-`)', 'startsWith(`${zk.name}.ticket`)'],
     ['line.indexOf(own.slice(root.length + 1))', 'line.findIndex((name) => name.startsWith(`${zk.name}.ticket`))'],
   ),
-  'has no sign before the number, and waits for Changed': edited(
+  'has no sign before the number, and waits for NodeDeleted': edited(
     [CREATE, CREATE.replace('}-`', '}`')],
     ['startsWith(`${zk.name}-`)', 'slice(0, -10) === zk.name'],
-    ['() => ring()', "({ type }) => ['Changed', 'Expired'].includes(type) && ring()"],
+    ['() => ring()', "({ type }) => ['NodeDeleted', 'Expired'].includes(type) && ring()"],
   ),
   'syncs before every call, backs off, and retries its write': edited(
     [
@@ -53,7 +53,7 @@ export const CORRECT: Readonly<Record<string, string>> = {
   ),
   'starts over after a lost reply, and throws a plain error on expiry': edited(
     [FOUND, 'if (mine !== undefined) await release(zk, `${root}/${mine}`);'],
-    ['() => ring()', '({ type }) => /* not Changed */ ring(type)'],
+    ['() => ring()', '({ type }) => ring(type)'],
     ['await rung;', "if ((await rung) !== 'NodeDeleted') throw new Error('expired');"],
   ),
   'creates again and deletes its spare znodes': edited(

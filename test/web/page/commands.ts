@@ -109,7 +109,7 @@ export const SUBJECTS = {
   applications: { addresses: ['#s=apps/master-failover', '#s=apps/lock'], commands: usual },
   lessons: {
     addresses: listBuiltInScenarios().flatMap((id) =>
-      id.startsWith('lessons/') ? [`#s=${id}`, `#s=${id}&lesson=4`] : [],
+      id.startsWith('lessons/') ? [`#s=${id}`, `#s=${id}&step=4`] : [],
     ),
     commands: LESSON,
   },

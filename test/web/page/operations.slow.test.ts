@@ -193,7 +193,7 @@ test("a click keeps its place after one with another run's event number", async 
 });
 
 test('a repeated press of "Show me a solution" doesn\'t start it over', async () => {
-  const page = await openPage('#s=lessons/03-did-it-happen&lesson=8');
+  const page = await openPage('#s=lessons/03-did-it-happen&step=8');
   page.pressInBeat(page.showSolution);
   page.pressInBeat((turn) => page.stepLesson(turn, 1));
   page.pressInBeat(page.showSolution);

@@ -53,7 +53,7 @@ test("at each of a bug's steps, the fix has the same time, and both the way back
 });
 
 test('a demonstration that expects a violation is told by its own lines, which end with the cure', async () => {
-  const page = await openPage('#s=pitfalls/wiping-a-voter&lesson=left');
+  const page = await openPage('#s=pitfalls/wiping-a-voter&step=left');
   expect(toldViolation(page.getState())).toBeNull();
 
   page.goTo(page.getState().outlook.end!.event);
@@ -63,7 +63,7 @@ test('a demonstration that expects a violation is told by its own lines, which e
 });
 
 test("a pitfall's step that waits for a minute skips to its end after a few seconds", async () => {
-  const page = await openPage('#s=pitfalls/counting-on-a-majority&lesson=2');
+  const page = await openPage('#s=pitfalls/counting-on-a-majority&step=2');
   page.chooseAnswer(0);
 
   await page.pass(7000);
@@ -78,7 +78,7 @@ test("a pitfall opens in its steps, and is a demonstration in the workbench or a
     return { step: lessonProgress?.beat, isDemonstration: run!.isDemonstration, event: cursor.event };
   };
 
-  const page = await openPage('#s=pitfalls/no-watch-after-nonode&lesson=2');
+  const page = await openPage('#s=pitfalls/no-watch-after-nonode&step=2');
   const { event } = page.getState().cursor;
   expect(formOf(page)).toEqual({ step: 1, isDemonstration: false, event });
 

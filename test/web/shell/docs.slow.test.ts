@@ -4,8 +4,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { DocText } from '../../../web/pages/docs/DocText.tsx';
-import { currentAddress } from '../../../web/pages/docs/moved-addresses.ts';
 import { docChapters, docPages, registerDocImages, registerDocPages } from '../../../web/pages/docs/pages.ts';
+import { currentAddress } from '../../../web/pages/docs/renamed-pages.ts';
 import { isInManual } from '../../../web/pages/search/entry.ts';
 import { searchSite } from '../../../web/pages/search/search.ts';
 import { fillLibrary } from '../../../web/run/scenarios.ts';
@@ -44,26 +44,19 @@ test("the README has the sidebar's chapters of guides, in the same order", () =>
   expect(readme.match(/(?<=^## ).*/gm)!.slice(0, 5)).toEqual(titles.slice(1, 6));
 });
 
-test.for(['0.5.0', '0.7.0', '0.10.0'])(
-  "every address of %s's manual leads to a page and heading that exist",
-  (version) => {
-    const lines = readFileSync(`test/kept/manual-addresses-${version}.txt`, 'utf8').trim().split('\n');
-    const targets = lines
-      .map((line) => line.split(' '))
-      .flatMap(([id = '', ...anchors]) => [id, ...anchors.map((anchor) => `${id}#${anchor}`)]);
-    expect(targets.filter((target) => !exists(currentAddress(target)))).toEqual([]);
-  },
-);
-
 test.for([
-  ['model#sites', 'scenario-format#sites'],
-  ['reference/hunts#a-failed-line', 'why#a-failed-line'],
-  ['real-servers#verdicts', 'reference/confirm#verdicts'],
-  ['architecture#searching', 'architecture#where-things-are'],
-  ['benchmarks#whole-commands', 'benchmarks#simulator'],
-  ['changelog#070', 'changelog#070-2026-12-29'],
-])('%s now leads to %s', ([old = '', now]) => {
-  expect(currentAddress(old)).toBe(now);
+  'counterexamples',
+  'data-folders',
+  'known-bugs',
+  'labs/results',
+  'lecture',
+  'legend',
+  'model',
+  'model#sites',
+  'shortcuts',
+  'virtual-time',
+])('the former address %s leads to a page and heading that exist', (former) => {
+  expect([exists(former), exists(currentAddress(former))]).toEqual([false, true]);
 });
 
 test("every release in the changelog has a date unless it's the next one, and opens with one to three highlights", () => {

@@ -124,7 +124,7 @@ test("a page's address can hold any ID", () => {
 test("a presented lesson's panes follow the run, but a presented scenario has none", () => {
   const route = { ...INITIAL_STATE.route, page: 'workbench' } as const;
   const run = { beats: [{ figure: 'logs', panes: ['console'] }] } as unknown as State['run'];
-  const lessonProgress = parseLessonProgress('told-0.-1.-1.0.0', null);
+  const lessonProgress = parseLessonProgress('told-0.-1.-1.0.0');
   expect(visible({ route, isProjecting: true, run, lessonProgress }).toSorted()).toEqual(['console', 'logs']);
   expect(visible({ route, isProjecting: true })).toEqual([]);
 });

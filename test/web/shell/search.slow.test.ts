@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { PROPERTIES } from '../../../src/properties/catalog.ts';
-import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
+import { isSuperseded } from '../../../src/scenario/superseded.ts';
 import { RULES } from '../../../src/spec/step.ts';
 import { GLOSSARY } from '../../../src/text/glossary.ts';
 import { chapterOf, docPages, registerDocPages } from '../../../web/pages/docs/pages.ts';

@@ -13,7 +13,7 @@ import { addressOfResult, describeSource } from '../search/results.ts';
 import { searchSite } from '../search/search.ts';
 import { DocText } from './DocText.tsx';
 import { docChapters, registerDocImages, findPage, type DocImage, type DocPage } from './pages.ts';
-import { currentAddress } from './moved-addresses.ts';
+import { currentAddress } from './renamed-pages.ts';
 import { splitIntoPassages } from './passages.ts';
 import { useQuery } from './use-query.ts';
 import { QueryNotes } from '../search/QueryNotes.tsx';

@@ -14,7 +14,8 @@ import {
 } from '../../../src/lab/course.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { DEFAULT_NOTE } from '../../protocol/home.ts';
-import { solvedChallenges, type CourseProgress } from '../../store/course.ts';
+import { type CourseProgress } from '../../store/course.ts';
+import { solvedChallenges } from '../../store/stored-steps.ts';
 import { isLabFinished, readBestScore } from '../../store/lab-scores.ts';
 import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf, HOME_PAGE } from '../../store/route.ts';

@@ -2,7 +2,7 @@
 import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { readHeaderField, scenarioKind } from '../../../src/scenario/header.ts';
-import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
+import { isSuperseded } from '../../../src/scenario/superseded.ts';
 import { readStepTexts } from '../../../src/scenario/lesson-text.ts';
 import { bugScenarioId, makeBugCatalogEntry } from '../../../src/text/bugs/entry.ts';
 import { bugDocument, scenarioDocument } from '../../../src/text/search/documents.ts';

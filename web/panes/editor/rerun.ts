@@ -63,7 +63,7 @@ async function rerun(turn: Turn, request: RerunRequest): Promise<string | null> 
     clicks: [],
     origins: replaceClicksSection(text, clicks) === text ? clickOrigins(getState()) : undefined,
     isOwn: isOwnAfter(request, scenario),
-    lesson: cause === 'run' ? null : formatLessonProgress(lessonProgress, id),
+    lesson: cause === 'run' ? null : formatLessonProgress(lessonProgress),
     plays: false,
   });
   if (!isOpen) return null;

@@ -4,8 +4,6 @@ import { writeFragment } from '../../../src/scenario/share/fragment.ts';
 import { currentLink } from '../../run/current-link.ts';
 import { CopyableText } from '../../browser/ui/CopyableText.tsx';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
-import { toStoredStep } from '../../store/released-steps.ts';
-import { getState } from '../../store/store.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { SHARE_TEXT } from '../../text/share.ts';
 import '../share/share.css';
@@ -51,7 +49,7 @@ async function lessonUrl(step: number): Promise<string> {
     clicks: [],
     event: null,
     hash: null,
-    lesson: step === 1 ? null : String(toStoredStep(getState().scenario.id, step)),
+    lesson: step === 1 ? null : String(step),
   });
   return new URL(fragment, `${location.origin === 'null' ? 'file://' : location.origin}${location.pathname}`).href;
 }

@@ -1,7 +1,7 @@
 /** The scenario's name. Its menu opens another scenario, from the user's work, the library, or a file. */
 import { useEffect, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
-import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
+import { isSuperseded } from '../../../src/scenario/superseded.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import { libraryScenarios } from '../../run/scenarios.ts';

@@ -2,9 +2,6 @@
 import { observeStats } from '../../../library/sandbox/guest/stat.ts';
 import { addEntry, takeStack } from './journal.ts';
 
-/** Whether the code expects every change to have the type `Changed`. */
-declare const expectsChanged: boolean;
-
 export type Answer = { readonly error: string } | { readonly value: unknown; readonly event?: string };
 
 interface Call {
@@ -83,7 +80,7 @@ export const wake = (answer: Answer): void => {
   const fired = waiting.watches.filter(({ path }) => isOver || path === answer.value);
   waiting.watches = waiting.watches.filter((each) => !fired.includes(each));
   for (const { path, watch, call } of fired) {
-    const type = isOver ? 'Expired' : expectsChanged ? 'Changed' : answer.event;
+    const type = isOver ? 'Expired' : answer.event;
     addEntry({ kind: 'watch', path: String(path), event: String(type) }, call.stack);
     watch({ type, path });
   }

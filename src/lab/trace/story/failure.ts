@@ -61,10 +61,7 @@ export function explainFailure(history: History, violation: Violation): Failure 
 /** Of the trace's own steps, only the last is used, so a trace that an older version saved is told like a new one. */
 function analyze(history: History, { rule, text, steps, lacksLeader }: Violation): Findings {
   if (rule === 'message limit') return explainNoProgress(history, true, false);
-  // Traces from before 0.15.0 say it only in their text.
-  if (rule === 'liveness') {
-    return explainNoProgress(history, false, lacksLeader ?? /^(?:No leader lasts|There is no leader)/.test(text));
-  }
+  if (rule === 'liveness') return explainNoProgress(history, false, lacksLeader === true);
 
   const end = momentAt(history, steps.at(-1) ?? history.moments.length);
   return ANALYSES.get(rule)?.(history, end) ?? explainOneServer(history, end, rule, text);
