@@ -2,12 +2,12 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listBuiltInScenarios } from '../../src/cli/io/scenario-input.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { replaceBugCodes } from '../../src/scenario/former/bug-codes.ts';
 import { readPackedLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { activeMutationIds } from '../../src/search/shrink/mutations.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 test("a bug's catalog code becomes its ID in a scenario, a lesson's step, a link, and a file to shrink", () => {
   const ids = ['ZOOKEEPER-4643'];
@@ -35,7 +35,7 @@ test("a scenario's `bit` and `told` become `applied` and `output`", () => {
 test('links lead to every earlier text, and to no missing one', () => {
   const earlier = readdirSync('scenarios/earlier').flatMap((file) => /^(.+)\.yaml$/.exec(file)?.[1] ?? []);
   const names = [
-    ...SHIPPED.map(([file]) => file.replace(/^scenarios\/|\.yaml$/g, '')).filter((id) => !id.startsWith('earlier/')),
+    ...listBuiltInScenarios().filter((id) => !id.startsWith('earlier/')),
     ...earlier.map((name) => `lessons/${name}`),
   ];
   const linked = names.flatMap((name) => {

@@ -93,7 +93,8 @@ test('a run that was stopped for its elections blames no request or follower tha
   const trace = traceOf('deleted-entry');
   for (let last = 1; last <= trace.events.length; last += 7) {
     const violation = { rule: 'liveness', text: 'No leader lasts: 4 more were elected.', steps: [last] };
-    const { verdict } = tellStory({ ...trace, events: trace.events.slice(0, last), violation });
+    const stored = JSON.stringify({ ...trace, events: trace.events.slice(0, last), violation });
+    const { verdict } = tellStory(readTrace(stored, 'a.trace.json'));
     expect(verdict?.headline).toBe('The servers have no lasting leader');
   }
 });

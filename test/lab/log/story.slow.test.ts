@@ -124,6 +124,12 @@ test("a trace's partitions are those of its run, even where they overlap", () =>
   for (let seed = 1; seed <= 12; seed++) {
     const outcome = play(ONE_LIST, 3, seed);
     const { trace, numbers } = tellRun(outcome);
+    const asStoredEarlier = (events: typeof trace.events) => {
+      const earlier = { ...trace, events: events.map((event) => ({ ...event, partition: undefined })) };
+      return readTrace(JSON.stringify(earlier), 'a.trace.json').events;
+    };
+    const reworded = trace.events.map((event) => ({ ...event, text: 'something changes' }));
+    const [stored, storedReworded] = [asStoredEarlier(trace.events), asStoredEarlier(reworded)];
     const sides: string[] = [];
     for (const [id, { line }] of outcome.entries.entries()) {
       const side = JSON.stringify(line['side']);
@@ -135,12 +141,9 @@ test("a trace's partitions are those of its run, even where they overlap", () =>
       if (sides.length > 1) overlaps++;
       const sidesIn = (events: typeof trace.events) =>
         partitionsAfter(events, numbers[id]!).map((each) => JSON.stringify(each.side));
-      const reworded = trace.events.map((event) => ({ ...event, text: 'something changes' }));
-      const asStoredEarlier = (events: typeof trace.events) =>
-        events.map((event) => ({ ...event, partition: undefined }));
       expect(sidesIn(reworded)).toEqual(sides);
-      expect(sidesIn(asStoredEarlier(trace.events))).toEqual(sides);
-      expect(sidesIn(asStoredEarlier(reworded))).toEqual([]);
+      expect(sidesIn(stored)).toEqual(sides);
+      expect(sidesIn(storedReworded)).toEqual([]);
     }
   }
   expect(overlaps).toBeGreaterThan(0);
