@@ -4,6 +4,7 @@ import { scenarioFromPlainData } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { readPlainOrNull } from '../../scenario/yaml-text.ts';
 import { fixedEnsembleOf, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
+import type { FixedEnsemble } from '../../search/strategies/plan.ts';
 import type { HuntJson } from './json.ts';
 import { isFromThisBuild } from './other-builds.ts';
 import { scriptKey } from './script-key.ts';
@@ -26,8 +27,9 @@ export function findSavedBase(
   }
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
-  const ensemble = fixedEnsembleOf(scenarioFromPlainData({ ...given, name: 'The saved ensemble' }, 'hunt.json'));
-  return { preset, mutations, ensemble };
+  const { voters, observers } = fixedEnsembleOf(scenarioFromPlainData({ ...given, name: 'The saved ensemble' }, 'hunt.json'));
+  // The parser has checked `given`, which stays exactly as it was saved.
+  return { preset, mutations, ensemble: { voters, observers, head: given as FixedEnsemble['head'] } };
 }
 
 /** Whether a `--set` asks for another value than the script has under `options`. */

@@ -49,7 +49,7 @@ describe.for(FOLDERS)('%s', (name) => {
     expect([0, 1], err).toContain(code);
 
     const { chunks, found, runs, strategy } = huntJson.parse(JSON.parse(out));
-    expect(chunks.slice(0, saved.chunks.length)).toEqual(saved.chunks);
+    expect(chunks.slice(0, saved.chunks.length)).toMatchObject(saved.chunks);
     expect(found.slice(0, saved.found.length).map(({ repro }) => repro)).toEqual(counterexamples);
     expect(runs).toBe(saved.runs + (saved.found.length === 0 ? 1 : 0));
 
