@@ -7,13 +7,13 @@ import { readAllKeys } from '../../src/search/shrink/document.ts';
 import { prepareShrinkJob } from '../../src/search/shrink/shrink.ts';
 import { tryAcceptCandidate } from '../../src/search/shrink/state.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
+import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 
-function blameOf(text: string): string {
+function blameOf(text: string, options: RunOptions = {}): string {
   const scenario = parseScenario(text, 'found.yaml');
-  const [violation] = runToEnd(openRun(scenario)).properties.flatMap((each) => each.violation ?? []);
-  return runToCompletion(explainViolation(scenario, {}, violation!)).blame;
+  const [violation] = runToEnd(openRun(scenario, options)).properties.flatMap((each) => each.violation ?? []);
+  return runToCompletion(explainViolation(scenario, options, violation!)).blame;
 }
 
 test('a story names the setting that stops real servers too, and the others that the run needs', () => {
@@ -30,9 +30,12 @@ test('a story names the setting that stops real servers too, and the others that
 
 test("the same setting isn't blamed for an election that's stuck for another reason", () => {
   const text = readFileSync('scenarios/bugs/joiner-round-ignored.yaml', 'utf8')
-    .replace(/^mutations: .*$/m, 'traceHash: a000000000000000\ntraceVersion: 0.9.0')
+    .replace(/^mutations: .*$/m, 'traceHash: a000000000000000')
     .replace('servers: 1,', 'servers: 1, leaderConnectDelayDuringRetryMs: 0,');
-  const blame = blameOf(text);
+  // No bug is switched on, so this looks like a mistake in the model.
+  const blame = blameOf(text, {
+    adaptDecisions: (table) => ({ ...table, zab: { ...table.zab, dropsRoundOfEmptyVote: true } }),
+  });
   expect(blame).toMatch(/^This run needs "reconfigEnabled: true"/);
   expect(blame).not.toContain('leaderConnectDelay');
 });

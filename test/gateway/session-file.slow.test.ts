@@ -40,6 +40,15 @@ const operation = (operation: object): object => ({
   packet: { type: 'OP', xid: 1, operation },
 });
 
+test.for([
+  ['0.3.0', {}, 2 ** 31 - 1],
+  ['0.3.0', { juteMaxBuffer: 4096 }, 4096],
+  ['0.4.0', {}, 0xf_ffff],
+] as const)('a recording from %s with the settings %o limits requests to %i bytes', ([version, zoo, bytes]) => {
+  const { scenario, options } = parseScenarioOrRecording(`${JSON.stringify({ ...head, version, zoo })}\n`, 'session');
+  expect(openRun(scenario, options).ensemble.spec.zoo.juteMaxBuffer).toBe(bytes);
+});
+
 describe('an invalid input in a session file is rejected with its line number', () => {
   test.each([
     ['no JSON', '{"after":0', 'session.ndjson:2:1'],

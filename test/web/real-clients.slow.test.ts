@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hashText } from '../../src/base/hash.ts';
+import { VERSION } from '../../src/base/version.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
@@ -125,7 +126,11 @@ test("a recorded session is saved with the user's actions and replays them", () 
   const session = sessionAt(2);
   performClick(session, JSON.stringify({ expire: FIRST }), session.time);
   moveTo(session, { time: 5 * SECOND });
-  const { scenario, options } = parseScenarioOrRecording(exportFile(session, SESSION_FILE), 'saved');
+  const saved = parseScenarioOrRecording(exportFile(session, SESSION_FILE), 'saved');
+  // The original is from 0.1.0, which had no limit on requests.
+  expect(saved.session?.head).toMatchObject({ version: VERSION, zoo: { juteMaxBuffer: 2 ** 31 - 1 } });
+
+  const { scenario, options } = saved;
   const run = openRun(scenario, options);
   runToEnd(run);
   expect(hashText(run.ensemble.world.hash)).toBe(hashText(headEnsemble(session).world.hash));
