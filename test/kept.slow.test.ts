@@ -1,18 +1,15 @@
-// Links, counterexamples, and recorded sessions from earlier versions. Each must give the same run as before, or
-// name the version that made it.
+// What earlier versions stored must still mean the same. kept-runs.slow.test.ts plays every stored run.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hashText } from '../src/base/hash.ts';
-import { VERSION } from '../src/base/version.ts';
 import { readLink } from '../src/cli/io/link.ts';
 import { parseRunOptions } from '../src/cli/io/run-options.ts';
 import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
 import { checkpointEvents, shortenHash } from '../src/scenario/link.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../src/scenario/share/fragment.ts';
-import { parseRecording } from '../src/simulation/recording-file.ts';
 import { runToEnd } from '../src/simulation/result.ts';
 import { openRun } from '../src/simulation/run-scenario.ts';
 import { zablab } from './support/command-line.ts';
@@ -31,19 +28,8 @@ describe.for(filesWith('.link'))('%s', async (name) => {
     expect(link).toMatchObject({ event: expect.any(Number), hash: expect.any(String), engine: expect.any(String) });
   });
 
-  test('is written as it was, apart from the version that its text may have gained', async () => {
-    const scenario =
-      'text' in link.scenario
-        ? { text: link.scenario.text.replace(`traceVersion: ${link.engine}\n`, '') }
-        : link.scenario;
-    expect(await writeFragment({ ...link, scenario })).toBe(fragment);
-  });
-
-  test('the terminal says that it is the same run, or which version made it', async () => {
-    const { code, err } = await zablab(['run', fragment, '--json']);
-    expect([0, 1]).toContain(code);
-    if (link.engine === VERSION) expect(err).toBe('');
-    else if (err !== '') expect(err).toContain(`created with version ${link.engine}`);
+  test('loses nothing when it is written again', async () => {
+    expect((await readLink(await writeFragment(link))).link).toEqual(link);
   });
 });
 
@@ -62,38 +48,13 @@ test('a link that another version made, and whose run is another here, says both
   const watcher = makeLinkDivergenceChecker({ ...link, engine: '0.0.1', marks, hash: '0'.repeat(16) });
   runToEnd(open(), watcher.onEvent);
   const [, , after, upTo] = checkpointEvents(event);
-  expect(watcher.verdict()).toMatch(
-    new RegExp(`event ${after} .* event ${upTo}\\. .* version 0.0.1, .* ${VERSION}\\.$`),
-  );
+  expect(watcher.verdict()).toMatch(new RegExp(`^Zablab 0.0.1 saved .* event ${after} .* event ${upTo}\\.$`));
 });
 
 test.for(readdirSync(`${FOLDER}/inspect`))('%s, saved by inspect, still starts from its data', async (name) => {
   const { code, out } = await zablab(['run', `${FOLDER}/inspect/${name}`]);
   expect(out).toContain('trace 79e3098ba60adc76');
   expect(code).toBe(0);
-});
-
-describe.for(
-  filesWith('.yaml').filter(
-    (name) => dirname(name) !== 'inspect' && !/^(?:lab|course|experiment|command-inputs)/.test(name),
-  ),
-)('%s', (name) => {
-  test('the counterexample is still one', async () => {
-    const { code, out } = await zablab(['replay', `${FOLDER}/${name}`]);
-    expect(out).toContain('Reproduced ');
-    expect(code).toBe(0);
-  });
-});
-
-describe.for(filesWith('.ndjson'))('%s', (name) => {
-  const { head, inputs } = parseRecording(textOf(name), name);
-
-  test('the session replays whole, as the same run or with what made it another one', async () => {
-    const { code, out } = await zablab(['replay', `${FOLDER}/${name}`]);
-    expect(out).toContain(`${inputs.length} inputs, `);
-    if (code === 0 || !/^0\.[0-3]\./.test(head.version)) expect(out).toContain('The replay matches the recording.');
-    else expect(out).toMatch(new RegExp(`had diverged .* event \\d+\\..* version ${head.version}, `));
-  });
 });
 
 test.for(['3.4.14', '3.6.3'])(
@@ -137,8 +98,7 @@ test('a recording in which programs are paused and killed replays exactly', asyn
 
 test("the address of an experiment's page in version 0.4.0 still holds its text", async () => {
   const read = await readLink(textOf('experiment-0.4.0.fragment').trim());
-  // It pauses a server and waits for `serving`, so it keeps that version's meaning of the word.
-  const text = `${textOf('experiment.yaml')}traceVersion: 0.4.0\n`;
+  const text = textOf('experiment.yaml');
   expect(read).toMatchObject({ isChanged: false, link: { scenario: { text } } });
   expect(await zablab(['run', '-', '--set', 'fault=kill', '--seed', '1'], { stdin: text })).toMatchObject({
     code: 0,

@@ -32,7 +32,13 @@ type DiskAction = Extract<Action, { readonly type: 'disk' }>;
 
 const IDLE_FAULT_KINDS: readonly WarningKind[] = ['no-effect', 'never-fired'];
 /** Many of the command's other warnings hold only at a run's end, or are about what the test's own code may yet do. */
-const PRINTED_KINDS: readonly WarningKind[] = [...IDLE_FAULT_KINDS, 'timeout-changed', 'exit', 'releases-differ'];
+const PRINTED_KINDS: readonly WarningKind[] = [
+  ...IDLE_FAULT_KINDS,
+  'timeout-changed',
+  'exit',
+  'releases-differ',
+  'other-version',
+];
 
 export class TestWarnings {
   /** Null keeps the run quiet. */

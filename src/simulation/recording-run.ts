@@ -65,8 +65,7 @@ export function runArgumentsFromRecording({ head, inputs, end }: RecordedRun, fi
       return { after, at: at - head.startUs, what: action };
     });
   };
-  const tailEvents = end === null ? null : end.events - (inputs.at(-1)?.after ?? -1) - 1;
-  return { scenario, options: { ...options, entries, ...(tailEvents === null ? {} : { tailEvents }) } };
+  return { scenario, options: { ...options, entries, recorded: { version: head.version, end } } };
 }
 
 /** Returns the event by which the replay has diverged from the recording; null if no difference is known. */

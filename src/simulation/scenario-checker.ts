@@ -3,6 +3,7 @@
  * when the run is over.
  */
 
+import { hashText } from '../base/hash.ts';
 import { REQUESTS_MAX } from '../measurements/measure.ts';
 import { copyMeasurementState, recordMeasurements, type MeasurementState } from '../measurements/state.ts';
 import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../properties/checker.ts';
@@ -11,6 +12,7 @@ import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { listApplicationRules } from './application-rules.ts';
 import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
+import type { RecordingEnd } from './recording-file.ts';
 import { checkRunGuard } from './run-guard.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import type { Copyable } from './timeline.ts';
@@ -26,12 +28,12 @@ export interface ScenarioChecker extends CheckerState, RunMonitor, Copyable<Scen
 export type ScenarioSimulation = Simulation<ScenarioChecker>;
 
 /**
- * Requested end of a run: a virtual time in microseconds, or a number of events after the last external input. If both
+ * Requested end of a run: a virtual time in microseconds, or the end of the recording that it replays. If both
  * are null, the run ends some time after its script and all inputs.
  */
 export interface RequestedEnd {
   readonly at: number | null;
-  readonly tailEvents: number | null;
+  readonly recorded: RecordingEnd | null;
   /** The run doesn't end before this event. */
   readonly throughEvent: number;
   /** Without a requested end, it doesn't end before this time either. */
@@ -51,6 +53,9 @@ export function makeScenarioChecker(
       observeEvent(checker, ensemble);
       if (ensemble.world.record.notes.length > 0) recordMeasurements(measurements, ensemble.world, checker);
       updateExpectations(outcome, scenario, ensemble, measurements);
+      if (end.recorded?.events === outcome.events) {
+        outcome.matchesRecording = hashText(ensemble.world.hash) === end.recorded.traceHash;
+      }
       checkRunGuard(scenario, ensemble.world.events);
     },
     onMissed: (line, why) => void outcome.decided.push(unperformedLineResult(line, why)),
@@ -71,10 +76,15 @@ export function makeScenarioChecker(
   };
 }
 
-function endOf(outcome: ExpectationState, hasPendingWork: boolean, { tailEvents, throughUs }: RequestedEnd): number {
-  if (tailEvents !== null) {
-    return hasPendingWork || outcome.events < outcome.lastEntry + tailEvents ? Infinity : -Infinity;
+function endOf(outcome: ExpectationState, hasPendingWork: boolean, { recorded, throughUs }: RequestedEnd): number {
+  if (recorded !== null) {
+    if (hasPendingWork || outcome.events < recorded.events) return Infinity;
+
+    // Once a replay has diverged, the recorded number of events says nothing about where its script ends.
+    const hasDiverged = outcome.matchesRecording === false || outcome.lastEntry > recorded.events;
+    if (!hasDiverged) return -Infinity;
   }
+
   return hasPendingWork ? DURATION_DEFAULTS.runUs : Math.max(defaultEndOf(outcome), throughUs);
 }
 

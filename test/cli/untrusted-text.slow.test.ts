@@ -96,7 +96,7 @@ describe('control characters in untrusted text are escaped', () => {
       await writeFragment({ ...link, hash: '0'.repeat(16), engine: EVIL_ARGUMENT.slice(0, 30) }),
     ]);
     expectHarmless(out + err);
-    expect(err).toContain(String.raw`created with version \x1b[31m\nFORGED`);
+    expect(err).toContain(String.raw`Zablab \x1b[31m\nFORGED`);
   });
 
   test('replay of a recorded session', async () => {

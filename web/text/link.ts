@@ -15,7 +15,7 @@ export const SHARED_LINK_TEXT = {
   unknownScenario: (name: string): string => `it names the scenario "${name}", which doesn’t exist`,
   otherVersion: (made: string, here: string): string => `This link is from version ${made}, and you’re using ${here}`,
   notCompared: 'The link has no trace hash, so Zablab can’t check that this is the same run.',
-  sameRun: (event: number): string => `The two runs are identical up to event ${event}.`,
+  sameRun: (event: number): string => `The two runs are identical up to event ${event}, but the verdict may differ.`,
   otherRun: 'This run differs from the one the link’s author saw',
   divergence: (divergence: Divergence, made: string | null, here: string): string =>
     `${upTo(divergence)} ${made === null || made === here ? 'The link is from a different build of this version.' : `The link is from version ${made}, and you’re using ${here}.`}`,

@@ -41,6 +41,7 @@ import { nameStudentCode } from '../../text/student-code.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { warnOfOtherVersion } from '../io/other-version.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
 import type { RunFlags } from '../io/run-options.ts';
@@ -73,6 +74,8 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const result = await terminal.atOnce(() =>
     against === undefined ? runOrTellError(run, options, isSilent, terminal) : nullOnInternalError(() => runToEnd(run)),
   );
+  warnOfOtherVersion(terminal, read.link, result);
+
   const violation = result && violationToExplain(scenario, result);
   const line =
     result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);

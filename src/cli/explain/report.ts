@@ -19,6 +19,7 @@ import { openRun } from '../../simulation/run-scenario.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../view/client/activity-log.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { warnOfOtherVersion } from '../io/other-version.ts';
 import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
 import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
@@ -69,6 +70,7 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
   }
 
   const { report, isComplete } = worked;
+  warnOfOtherVersion(terminal, opened.link, report.result);
   const names = writeFiles(worked, flags.out, named, terminal);
   const { violation, explanation } = report;
   const summary =

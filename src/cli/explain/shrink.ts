@@ -16,12 +16,14 @@ import {
   type ShrinkResult,
 } from '../../search/shrink/shrink.ts';
 import { violationSentence } from '../../simulation/failure-text.ts';
+import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { tenthsText } from '../../text/time.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../io/carry-code.ts';
 import { readCounterexample } from '../io/counterexample-input.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { warnOfOtherVersion } from '../io/other-version.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { keepOriginal } from '../io/overwrite.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
@@ -49,6 +51,8 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   const start = performance.now();
   const open = await terminal.atOnce(() => prepareShrinkJob(text, file));
   if (open === null) {
+    const result = await terminal.atOnce(() => runToEnd(openRun(parseScenario(text, file))));
+    warnOfOtherVersion(terminal, input.link, result);
     terminal.err(`zablab: ${file}: the expected violation doesn't occur, so there is nothing to minimize\n`);
     return EXIT_CODE.failed;
   }

@@ -1,13 +1,13 @@
 /** Checks, while a run from a web UI link executes, that it matches the run in which the link was created. */
 
 import { hashText } from '../../base/hash.ts';
-import { VERSION } from '../../base/version.ts';
+import { describeOtherVersion } from '../../base/version.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { checkpointEvents, findDivergenceFromLink, type RunLink } from '../../scenario/link.ts';
 
 export interface LinkDivergenceChecker {
   readonly onEvent: (ensemble: Ensemble) => void;
-  /** Returns a message if the run has diverged from the link's run; null if no difference is known. */
+  /** Returns a message if the run has diverged from the link's run, or if another version made the link; else null. */
   readonly verdict: () => string | null;
 }
 
@@ -21,15 +21,12 @@ export function makeLinkDivergenceChecker(link: RunLink): LinkDivergenceChecker 
     },
     verdict: () => {
       const divergence = findDivergenceFromLink(link, (at) => hashes.get(at) ?? null);
-      if (divergence === null) return null;
-
-      const made =
-        engine === null || engine === VERSION
-          ? ''
-          : ` The link was created with version ${engine}, and this is ${VERSION}.`;
+      const origin = describeOtherVersion('link', engine, divergence !== null);
+      if (divergence === null) return origin && `${origin}.`;
 
       const same = divergence.after === 0 ? '' : ` match through event ${divergence.after} but`;
-      return `this run differs from the one in the link. The two runs${same} have diverged by event ${divergence.upTo}.${made}`;
+      const where = `The two runs${same} have diverged by event ${divergence.upTo}.`;
+      return `${origin ?? 'this run differs from the one in the link'}. ${where}`;
     },
   };
 }

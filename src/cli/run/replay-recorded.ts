@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { VERSION } from '../../base/version.ts';
+import { describeOtherVersion } from '../../base/version.ts';
 import type { RecordedRun } from '../../simulation/recording-file.ts';
 import { findReplayDivergence } from '../../simulation/recording-run.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -67,7 +67,7 @@ export function formatSessionReplay(
 
 function formatDivergence({ expectedTraceHash, version, partsBy }: SessionReplayJson): string {
   const trace = expectedTraceHash === null ? '' : ` The recorded trace is ${escapeControlChars(expectedTraceHash)}.`;
-  const made =
-    version === VERSION ? '' : ` It was recorded with version ${escapeControlChars(version)}, and this is ${VERSION}.`;
+  const origin = describeOtherVersion('recording', version, true);
+  const made = origin === null ? '' : ` ${escapeControlChars(origin)}.`;
   return `The replay had diverged from the recording by event ${partsBy}.${trace}${made}`;
 }

@@ -73,6 +73,9 @@ export async function replayCommand(named: string, flags: ReplayFlags, terminal:
     ...(verdict.reproduces && verdict.sameTrace === false
       ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`]
       : []),
+    ...played.result.warnings.flatMap(({ kind, text }) =>
+      kind === 'other-version' ? `${escapeControlChars(text)}.` : [],
+    ),
     ...violationsInEventOrder(played.result).map((violation) => violatedText(run, violation)),
     `${escapeControlChars(scenario.document.name)}: ${formatRunSettings(run)}`,
     `trace ${played.result.traceHash}`,
@@ -113,12 +116,9 @@ function describeReplayMismatch(scenario: Scenario, { properties }: RunResult, s
 }
 
 function describeTraceMismatch({ document: { traceHash, traceVersion } }: Scenario): string {
-  const change = 'the scenario has been edited';
-  const why =
-    traceVersion === undefined
-      ? `it came from another version, or ${change}`
-      : traceVersion === VERSION
-        ? change
-        : `it came from version ${escapeControlChars(traceVersion)}, and this is ${VERSION}`;
-  return `the file expects ${traceHash} (${why})`;
+  const expected = `the file expects ${traceHash}`;
+  if (traceVersion === undefined) return `${expected} (it came from another version, or the scenario has been edited)`;
+
+  // A warning names any other version.
+  return traceVersion === VERSION ? `${expected} (the scenario has been edited)` : expected;
 }

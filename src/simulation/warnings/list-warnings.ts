@@ -23,6 +23,7 @@ import { misreadSeed } from './misread-values.ts';
 import { interruptedMoveWarning } from './missed-moves.ts';
 import { misspentFaultWarnings } from './misspent-faults.ts';
 import { describeNearMisses } from './near-misses.ts';
+import { otherVersionWarnings } from './other-version.ts';
 import { describeOpenWarning } from './program-warnings.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
 import { exitWarnings } from './server-exits.ts';
@@ -35,7 +36,7 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   const { scenario, seed } = run;
   const { account, decided } = simulation.monitor.outcome;
   const inPrograms = account.programWarnings.map(describeOpenWarning).map(programWarning);
-  const assumed = assumedReleaseWarnings(run, simulation);
+  const assumed = [...otherVersionWarnings(run, simulation, isOver), ...assumedReleaseWarnings(run, simulation)];
 
   // Even a staged run mustn't pass for something that real servers would do.
   const unmodeled = account.warnings.filter(({ kind }) => kind === 'not-modeled');

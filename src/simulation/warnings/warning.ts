@@ -22,6 +22,7 @@ export type WarningKind =
   | 'too-early'
   | 'exit'
   | 'releases-differ'
+  | 'other-version'
   | 'not-modeled';
 
 /**

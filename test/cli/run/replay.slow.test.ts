@@ -55,7 +55,7 @@ test('replay warns when a link from another version produces a different run', a
   const fragment = await writeFragment({ ...link, engine: '0.0.1', hash: '0'.repeat(16), choices: { seed: '1' } });
   const { code, out, err } = await zablab(['replay', fragment]);
   expect({ code, out }).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
-  expect(err).toContain('created with version 0.0.1');
+  expect(err).toContain('Zablab 0.0.1 saved this link');
 });
 
 test('replay fails when the expected violation does not occur, and --json says why', async () => {
