@@ -95,7 +95,7 @@ export function parseRecording(text: string, file: string): RecordedRun {
 }
 
 /** The largest value of jute.maxbuffer, which is a Java int. */
-const REQUEST_BYTES_MAX = 2 ** 31 - 1;
+const REQUEST_BYTES_MAX = 0x7fff_ffff;
 
 /** A header from before 0.4 has no limit on requests, and the default one could refuse a recorded request. */
 function withRequestLimit(head: RecordingHeader): RecordingHeader {
