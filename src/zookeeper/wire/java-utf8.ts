@@ -3,7 +3,7 @@
  * replacement character, not three. Encoding follows Jute, which writes each UTF-16 unit separately as one to three bytes. A character beyond U+FFFF
  * is therefore read back as two replacement characters.
  */
-import { codePointAt, putUnits, textOfUnits } from '../../base/utf8.ts';
+import { textOfUnits } from '../../base/utf8.ts';
 
 const replacement = 0xfffd;
 
@@ -45,6 +45,27 @@ function sequenceLength(bytes: Uint8Array, at: number): number {
   for (let i = 2; i < length; i++) if (((bytes[at + i] ?? 0) & 0xc0) !== 0x80) return -i;
   const isSurrogate = lead === 0xed && second >= 0xa0;
   return isSurrogate ? -3 : length;
+}
+
+/** Code point of a valid sequence of `length` bytes. */
+function codePointAt(bytes: Uint8Array, at: number, length: number): number {
+  const lead = bytes[at] ?? 0;
+  if (length === 1) return lead;
+
+  let point = lead & (0x7f >> length);
+  for (let i = 1; i < length; i++) point = (point << 6) | ((bytes[at + i] ?? 0) & 0x3f);
+  return point;
+}
+
+/** Writes the one or two UTF-16 units of `point` at `at`. Returns the index behind them. */
+function putUnits(units: Uint16Array, at: number, point: number): number {
+  if (point < 0x1_0000) {
+    units[at] = point;
+    return at + 1;
+  }
+  units[at] = 0xd800 + ((point - 0x1_0000) >> 10);
+  units[at + 1] = 0xdc00 + (point & 0x3ff);
+  return at + 2;
 }
 
 /** Returns the number of bytes that `putJavaUtf8` writes for `text`. */
