@@ -8,6 +8,7 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { Queue, QueueEvents } from 'bullmq';
+import * as devalue from 'devalue';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
@@ -24,7 +25,6 @@ import {
   type RedisConnection,
   type QueueParticipant,
 } from './redis.ts';
-import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 
 type JobResult = string | Error | null;
 
@@ -85,13 +85,13 @@ export async function openWorkQueue<Task extends object, Report extends object>(
   return {
     places: () => 2 * Math.max(1, submitter.places),
     run: async (task) => {
-      const text = serializeForQueue(jobOf(task));
+      const text = devalue.stringify(jobOf(task));
       const id = createHash('sha256').update(text).digest('hex').slice(0, 32);
       ids.set(task, id);
       const answer = await submitAndAwait(submitter, id, text);
       ids.delete(task);
       if (answer instanceof Error) throw answer;
-      return answer === null ? null : (deserializeFromQueue(answer) as Report);
+      return answer === null ? null : (devalue.parse(answer) as Report);
     },
     drop: (task) => {
       const id = ids.get(task) ?? '';

@@ -3,6 +3,7 @@
 import { availableParallelism, hostname } from 'node:os';
 import { Worker as Thread } from 'node:worker_threads';
 import { Worker } from 'bullmq';
+import * as devalue from 'devalue';
 import { DURATION_FORM, parseDuration } from '../../base/duration.ts';
 import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
@@ -35,7 +36,6 @@ import {
   type RedisConnection,
   type QueueParticipant,
 } from './redis.ts';
-import { serializeForQueue, deserializeFromQueue } from './serialize.ts';
 
 export interface WorkFlags {
   readonly jobs?: string;
@@ -86,7 +86,7 @@ export async function workCommand(url: string, flags: WorkFlags, terminal: Termi
     async ({ data }) => {
       busy += 1;
       try {
-        return serializeForQueue(await pools.run(deserializeFromQueue(data) as QueueJob));
+        return devalue.stringify(await pools.run(devalue.parse(data) as QueueJob));
       } finally {
         busy -= 1;
         done += 1;
