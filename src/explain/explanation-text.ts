@@ -2,6 +2,7 @@
 
 import { joinFirstFew } from '../base/english.ts';
 import { escapeControlChars } from '../base/text.ts';
+import { wrapWords } from '../base/wrap-words.ts';
 import { brokenCondition, describePurge } from '../spec/firing.ts';
 import { RULES } from '../spec/step.ts';
 import { contrastLines } from '../text/decisive-step.ts';
@@ -20,16 +21,6 @@ function scriptLinesText({ scriptLines }: ExplanationStep): string {
     : ` (${scriptLines.length === 1 ? 'line' : 'lines'} ${joinFirstFew(scriptLines.map(String))})`;
 }
 
-export function wrapText(text: string, width: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < width) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
-}
-
 export function stepLines(
   steps: readonly ExplanationStep[],
   bold: (text: string) => string = String,
@@ -41,7 +32,7 @@ export function stepLines(
   return steps.flatMap((step) => [
     `${String(step.number).padStart(numberWidth)}. ${shortTimeText(step.at).padStart(timeWidth)}  ${bold(step.title)}${scriptLinesText(step)}`,
     ...stepParagraphs(step).flatMap((detail) =>
-      wrapText(detail, width - indent.length).map((line) => `${indent}${line}`),
+      wrapWords(detail, width - indent.length).map((line) => `${indent}${line}`),
     ),
   ]);
 }
@@ -55,7 +46,7 @@ export function explanationText(
   return [
     bold(headline),
     `Broken rule ${invariant.id}: ${invariant.statement}`,
-    ...(blame === '' ? [] : wrapText(blame, width)),
+    ...(blame === '' ? [] : wrapWords(blame, width)),
     '',
     ...stepLines(steps, bold, width),
     '',
@@ -68,10 +59,10 @@ export function brokenRuleText({ brokenRule }: Explanation, bold: (text: string)
   const { event, at, firing } = brokenRule;
   const title = bold(`${firing.server} breaks a rule of Zab at ${shortTimeText(at)} (event ${event})`);
   const purge = describePurge(firing);
-  if (purge !== null) return `${title}\n${wrapText(`${purge}.`, width).join('\n')}\n\n`;
+  if (purge !== null) return `${title}\n${wrapWords(`${purge}.`, width).join('\n')}\n\n`;
 
   const broken = brokenCondition(firing);
-  const condition = wrapText(`✗ ${broken?.text} (${broken?.values})`, width - 4).join('\n    ');
+  const condition = wrapWords(`✗ ${broken?.text} (${broken?.values})`, width - 4).join('\n    ');
   return `${title}\n${RULES[firing.rule].title} only if:\n  ${condition}\n\n`;
 }
 
@@ -81,9 +72,9 @@ export function replaysText({ replays }: Explanation, isDetailed: boolean, width
   // The steps already show the faults that were needed.
   const shown = replays.rows.filter(({ isNeeded }) => isDetailed || !isNeeded);
   const rows = shown.map(
-    ({ label, outcome }) => `  ${wrapText(escapeControlChars(`${label}: ${outcome}`), width - 4).join('\n    ')}`,
+    ({ label, outcome }) => `  ${wrapWords(escapeControlChars(`${label}: ${outcome}`), width - 4).join('\n    ')}`,
   );
-  return [...wrapText(replays.summary, width), ...rows, '', ''].join('\n');
+  return [...wrapWords(replays.summary, width), ...rows, '', ''].join('\n');
 }
 
 export function explanationMarkdown({ headline, invariant, blame, steps }: Explanation): string[] {

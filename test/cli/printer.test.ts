@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quoteForWindows } from '../../src/cli/io/run-options.ts';
+import { formatTable } from '../../src/cli/io/terminal.ts';
 import { wrapLines } from '../../src/cli/io/wrap-lines.ts';
 import { zablab } from '../support/command-line.ts';
 
@@ -36,6 +37,14 @@ test.for([
   ['colors', `\u001B[31m${'a'.repeat(38)}\u001B[39m b c`, `\u001B[31m${'a'.repeat(38)}\u001B[39m b\n  c`],
 ])('wraps %s', ([, line = '', wrapped]) => {
   expect(wrapLines(line, 40)).toBe(wrapped);
+});
+
+test('a table aligns and wraps wide characters by their width', () => {
+  const rows = [
+    ['李明', '一二三四五六七八九十 一二三四五六七八九十一'],
+    ['alice', 'ok'],
+  ];
+  expect(formatTable(rows, '', 47)).toBe('李明   一二三四五六七八九十\n       一二三四五六七八九十一\nalice  ok\n');
 });
 
 test('JSON is never wrapped', async () => {

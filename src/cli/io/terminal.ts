@@ -5,7 +5,9 @@
 
 import { setImmediate } from 'node:timers/promises';
 import pc from 'picocolors';
+import stringWidth from 'string-width';
 import { escapeControlChars } from '../../base/text.ts';
+import { wrapWords } from '../../base/wrap-words.ts';
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
@@ -174,18 +176,9 @@ export function makeProgressLine(terminal: Terminal): ProgressLine {
 
 /** Wraps a text into lines of at most `columns`, each with `indent` in front. */
 export function wrapText(text: string, columns: number, indent: string): string {
-  const lines: string[] = [];
-  let line = '';
-  const words = text.split(/\s+/).filter((word) => word !== '');
-  for (const word of words.map((one) => escapeControlChars(one))) {
-    if (line !== '' && indent.length + line.length + 1 + word.length > columns) {
-      lines.push(indent + line);
-      line = word;
-    } else line = line === '' ? word : `${line} ${word}`;
-  }
-
-  if (line !== '') lines.push(indent + line);
-  return lines.join('\n');
+  const words = escapeControlChars(text.trim().replaceAll(/\s+/g, ' '));
+  if (words === '') return '';
+  return indent + wrapWords(words, columns - indent.length, stringWidth).join(`\n${indent}`);
 }
 
 /** Wraps a paragraph with a hanging indent: all lines but the first are indented. */
@@ -203,16 +196,17 @@ const LAST_COLUMN_MIN = 40;
 export function formatTable(cells: readonly (readonly string[])[], indent = '  ', room = Infinity): string {
   const rows = cells.map((row) => row.map((cell) => escapeControlChars(cell)));
   const widths: number[] = [];
-  for (const row of rows) row.forEach((cell, i) => (widths[i] = Math.max(widths[i] ?? 0, cell.length)));
+  for (const row of rows) row.forEach((cell, i) => (widths[i] = Math.max(widths[i] ?? 0, stringWidth(cell))));
   return rows
     .map((row) => {
-      const before = row.slice(0, -1).map((cell, i) => `${cell.padEnd(widths[i] ?? 0)}  `);
+      const before = row.slice(0, -1).map((cell, i) => cell + ' '.repeat((widths[i] ?? 0) - stringWidth(cell) + 2));
       const start = indent + before.join('');
+      const used = stringWidth(start);
       const last = row.at(-1) ?? '';
-      if (last === '' || start.length + last.length <= room) return `${start}${last}\n`;
+      if (last === '' || used + stringWidth(last) <= room) return `${start}${last}\n`;
 
-      if (room - start.length >= LAST_COLUMN_MIN) {
-        return `${start}${wrapText(last, room, ' '.repeat(start.length)).trimStart()}\n`;
+      if (room - used >= LAST_COLUMN_MIN) {
+        return `${start}${wrapText(last, room, ' '.repeat(used)).trimStart()}\n`;
       }
 
       return `${indent}${row.slice(0, -1).join('  ').trimEnd()}\n${wrapText(last, room, `${indent}    `)}\n`;

@@ -1,11 +1,10 @@
 /** Fits finished output to the terminal's width. Lines break between words, under the column where their text starts. */
 
+import stringWidth from 'string-width';
 import { isCommandLine } from './pasted-commands.ts';
 
 const ESCAPE = '\u001B';
 const COLOR = new RegExp(String.raw`${ESCAPE}\[\d+m`, 'g');
-const WIDE =
-  /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF01-\uFF60\u{20000}-\u{3FFFD}\p{Emoji_Presentation}]/gu;
 /** Least room for text beside a hanging indent. */
 const TEXT_COLUMNS_MIN = 24;
 
@@ -14,13 +13,8 @@ export function wrapLines(text: string, width: number): string {
   if (width === Infinity) return text;
   return text
     .split('\n')
-    .map((line) => (displayWidth(line) <= width ? line : wrapLine(line, width)))
+    .map((line) => (stringWidth(line) <= width ? line : wrapLine(line, width)))
     .join('\n');
-}
-
-function displayWidth(text: string): number {
-  const plain = text.replace(COLOR, '').replace(/\p{M}/gu, '');
-  return Array.from(plain).length + (plain.match(WIDE)?.length ?? 0);
 }
 
 function wrapLine(line: string, width: number): string {
@@ -31,9 +25,9 @@ function wrapLine(line: string, width: number): string {
   const indent = ' '.repeat(hangingColumn(plain, width));
   const [first = '', ...words] = line.match(/\s*\S+/g) ?? [];
   const lines: string[] = [];
-  let [current, used] = [first, displayWidth(first)];
+  let [current, used] = [first, stringWidth(first)];
   for (const word of words) {
-    const size = displayWidth(word);
+    const size = stringWidth(word);
     if (used + size <= width) {
       current += word;
       used += size;
@@ -42,8 +36,8 @@ function wrapLine(line: string, width: number): string {
 
     lines.push(current);
     const bare = word.trimStart();
-    current = indent.slice(0, Math.max(2, width - displayWidth(bare))) + bare;
-    used = displayWidth(current);
+    current = indent.slice(0, Math.max(2, width - stringWidth(bare))) + bare;
+    used = stringWidth(current);
   }
 
   return [...lines, current].join('\n');
@@ -53,5 +47,5 @@ function wrapLine(line: string, width: number): string {
 function hangingColumn(plain: string, width: number): number {
   const head = plain.slice(0, Math.max(0, width - TEXT_COLUMNS_MIN));
   const column = /^.*\S {2,}(?=\S)/.exec(head) ?? /^\s*(?:\d+\.|-) /.exec(head);
-  return column === null ? (/^ +/.exec(head)?.[0].length ?? 0) + 2 : displayWidth(column[0]);
+  return column === null ? (/^ +/.exec(head)?.[0].length ?? 0) + 2 : stringWidth(column[0]);
 }

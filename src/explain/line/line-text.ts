@@ -2,9 +2,9 @@
 
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
+import { wrapWords } from '../../base/wrap-words.ts';
 import { formatTranscriptLine } from '../../simulation/transcript.ts';
 import { summarizeOtherFailures, timesClause, type LineFailure } from '../../text/failures.ts';
-import { wrapText } from '../explanation-text.ts';
 import type { LineHistory } from './explain-line.ts';
 
 export type ToldHistory = Pick<LineHistory, 'cause' | 'steps' | 'omitted' | 'remarks' | 'others'>;
@@ -18,7 +18,7 @@ export function lineVerdictText(
   const where = place.path ?? `${escapeControlChars(place.file)}:${place.line}`;
   return joinLines([
     `${bold(`✗ ${line}`)} (${where}${timesClause(times)})`,
-    ...wrapText(mismatch, width - 2).map((each) => `  ${each}`),
+    ...wrapWords(mismatch, width - 2).map((each) => `  ${each}`),
     '',
   ]);
 }
@@ -32,10 +32,10 @@ export function lineHistoryText(
   const fallback = steps.length === 0 ? [] : ['This is what led up to it:'];
   const [lead] = cause === null ? fallback : [cause];
   return joinLines([
-    ...(lead === undefined ? [] : wrapText(`Why? ${lead}`, width)),
+    ...(lead === undefined ? [] : wrapWords(`Why? ${lead}`, width)),
     ...steps.map((step) => formatTranscriptLine(step)),
     ...(omitted === 0 ? [] : [`          (${pluralize(omitted, 'more step')} not shown)`]),
-    ...remarks.flatMap((remark) => wrapText(remark, width)),
+    ...remarks.flatMap((remark) => wrapWords(remark, width)),
     ...hint,
     ...(others.length === 0 ? [] : ['', ...otherFailureLines(others)]),
   ]);
