@@ -1,4 +1,7 @@
-/** Expands `*` in file arguments, which Windows shells leave to the command. */
+/**
+ * Expands `*` in file arguments, which Windows shells leave to the command. tinyglobby would skip links to
+ * directories.
+ */
 
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
