@@ -4,6 +4,7 @@
  */
 
 import { assert } from '../base/assert.ts';
+import { firstIndexBeyond } from '../base/binary-search.ts';
 import type { Effect, Item } from '../base/step.ts';
 import type { EventRecord } from '../kernel/world.ts';
 
@@ -138,14 +139,7 @@ export function traceRowAt(trace: Trace, id: number): TraceRow | null {
 
 /** Number of the last event at or before `time`. */
 export function lastEventAtOrBefore(trace: Trace, time: number): number {
-  let low = 0;
-  let high = trace.length;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if ((traceRowAt(trace, middle)?.at ?? Infinity) <= time) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return firstIndexBeyond(trace.length, (i) => (traceRowAt(trace, i + 1)?.at ?? Infinity) > time);
 }
 
 /** Copies the trace up to event `id`, so that a fork can continue it. Full blocks are shared. */

@@ -1,5 +1,6 @@
 /** Names the servers and clients in the logs, and merges their events onto one clock. */
 
+import { firstIndexBeyond } from '../base/binary-search.ts';
 import { estimateClockSkews, type VoteArrivalTimes } from './clock-skew.ts';
 import type { LoggedFact } from './facts.ts';
 import type { ParsedLogs } from './log-reader.ts';
@@ -216,15 +217,7 @@ function earliestVoteArrivals(parts: readonly LogSource[]): VoteArrivalTimes {
 
 /** Index of the last item that begins at or before `atMs`, in a list sorted by that time; -1 if there is none. */
 export function lastIndexAtOrBefore<T>(items: readonly T[], timeOf: (item: T) => number, atMs: number): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const item = items[middle];
-    if (item !== undefined && timeOf(item) <= atMs) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return firstIndexBeyond(items.length, (i) => items[i] === undefined || timeOf(items[i]) > atMs) - 1;
 }
 
 /** The first item after `atMs`, in a list sorted by that time. */

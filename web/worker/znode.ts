@@ -1,5 +1,6 @@
 /** Answers the queries about one znode: its details, the moment of a write, and the commands that edit or watch it. */
 import { base64OfBytes } from '../../src/base/base64.ts';
+import { firstIndexBeyond } from '../../src/base/binary-search.ts';
 import { utf8OfBytes } from '../../src/base/bytes.ts';
 import type { Zxid } from '../../src/base/zxid.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
@@ -7,7 +8,6 @@ import { InputError } from '../../src/scenario/input-error.ts';
 import { parseScriptLine } from '../../src/simulation/parse-line.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { znodeDetails, type ZnodeDetails } from '../../src/view/inspector/znode-details.ts';
-import { firstIndexBeyond } from '../../src/view/record/binary-search.ts';
 import { childPath } from '../../src/zookeeper/server/tree/path.ts';
 import { overlayTrees, type Overlay } from '../../src/view/znodes/overlay.ts';
 import { findZnodes, type ZnodeResults } from '../../src/view/znodes/results.ts';

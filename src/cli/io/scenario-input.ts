@@ -1,9 +1,9 @@
 /** Reads the scenario that a command line names: a file, `-` for stdin, a built-in scenario, or a web UI link. */
 
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { joinFirstFew } from '../../base/english.ts';
-import { closestMatch, escapeControlChars } from '../../base/text.ts';
+import { closestMatch, compareText, escapeControlChars } from '../../base/text.ts';
 import { makeProgramReader } from '../../library/program-files.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
@@ -93,15 +93,10 @@ async function readInput(named: string, terminal: Terminal): Promise<ScenarioInp
 
 /** Returns the sorted names of the built-in scenarios, such as `failures/leader-crash`. */
 export function listBuiltInScenarios(): string[] {
-  const found: string[] = [];
-  const visit = (folder: string, prefix: string): void => {
-    for (const entry of readdirSync(folder, { withFileTypes: true })) {
-      if (entry.isDirectory()) visit(join(folder, entry.name), `${prefix}${entry.name}/`);
-      else if (entry.name.endsWith('.yaml')) found.push(prefix + entry.name.slice(0, -'.yaml'.length));
-    }
-  };
-  visit(scenarioFolder, '');
-  return found.sort((a, b) => (a < b ? -1 : 1));
+  return readdirSync(scenarioFolder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.yaml'))
+    .map((path) => path.slice(0, -'.yaml'.length).replaceAll(sep, '/'))
+    .sort(compareText);
 }
 
 export function readBuiltInScenario(name: string): string {

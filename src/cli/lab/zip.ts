@@ -3,7 +3,7 @@
  * directory.
  */
 
-import { gzipSync, inflateRawSync } from 'node:zlib';
+import { crc32, inflateRawSync } from 'node:zlib';
 
 /** An archive or one of its files can't be read. The message completes "it's …" or stands alone in parentheses. */
 export class ZipError extends Error {}
@@ -105,12 +105,6 @@ function unpack(archive: ByteSource, header: Buffer): Buffer {
   const data = method === DEFLATE ? inflateRawSync(packed, { maxOutputLength: bytes + 1 }) : packed;
   if (data.length !== bytes || crc32(data) !== header.readUInt32LE(16)) throw new RangeError('wrong checksum');
   return data;
-}
-
-/** Early releases of Node 20 lack `zlib.crc32`, but a gzip stream ends with the same checksum. */
-function crc32(data: Buffer): number {
-  const stream = gzipSync(data, { level: 0 });
-  return stream.readUInt32LE(stream.length - 8);
 }
 
 function orDamaged<T>(read: () => T): T {

@@ -1,7 +1,7 @@
 /** Stretches of time, each with what it was spent on. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { OutagePhase } from '../../view/live/outage-parts.ts';
-import { firstIndexBeyond } from '../../view/record/binary-search.ts';
 
 /**
  * queue: a thread worked on it, or on something ahead of it.

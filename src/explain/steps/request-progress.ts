@@ -1,8 +1,8 @@
 /** When a request can be told, and what held it up. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { kindOf } from '../../base/step.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
-import { firstIndexBeyond } from '../../view/record/binary-search.ts';
 import type { RequestLife } from '../../view/record/requests.ts';
 import { SLOW_US } from './call-steps.ts';
 import type { ViolationEvidence } from './evidence.ts';

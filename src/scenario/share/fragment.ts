@@ -115,7 +115,7 @@ async function pipeThroughStream(
   stream: CompressionStream | DecompressionStream,
   limit: number,
 ): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   const reader = new Blob([bytes]).stream().pipeThrough(stream).getReader();
   for (;;) {
@@ -131,12 +131,5 @@ async function pipeThroughStream(
     chunks.push(value);
   }
 
-  const whole = new Uint8Array(length);
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-
-  return whole;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

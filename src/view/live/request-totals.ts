@@ -3,6 +3,7 @@
  * successes.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { addLatency, percentile, type Latencies } from '../../measurements/latencies.ts';
 import { openWaits, STUCK_US, type Wait } from '../../measurements/outages.ts';
@@ -10,7 +11,6 @@ import { NO_WORKLOAD } from '../../measurements/requests.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { FaultSpan } from '../record/fault-spans.ts';
 import { canDetectLoss, latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
 

@@ -1,6 +1,7 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
 
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import {
@@ -18,7 +19,7 @@ import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
 import type { RunMoment } from '../facts/session-deadline.ts';
 import { doTreesDiffer } from '../logs/gap.ts';
-import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
 import { findRollback } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { findFirstWait, type Countdown, type Wait } from './countdowns.ts';

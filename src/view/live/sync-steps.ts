@@ -3,10 +3,10 @@
  * may serve.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverContextOf } from '../../ensemble/views.ts';
 import { hasGap } from '../logs/gap.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import { findOpenStep } from './election-steps.ts';
 import type { NextStep, Step, StepHistory, StepSequence } from './steps.ts';
 import { findSentPacket, type LogReport, type Sync, type SyncEnd } from './syncs.ts';

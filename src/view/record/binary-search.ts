@@ -1,19 +1,6 @@
 /** Binary searches in lists sorted by event. */
 
-/**
- * Returns the first index for which `isBeyond` is true; `length` if there is none. `isBeyond` must stay true from there
- * on.
- */
-export function firstIndexBeyond(length: number, isBeyond: (place: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (isBeyond(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 
 /** Returns the number of entries up to event `id`. The list must be sorted by event. */
 export function countUpToEvent(list: readonly { readonly event: number }[], id: number): number {

@@ -4,11 +4,12 @@
  */
 
 import { notesOf } from '../../actions/note.ts';
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer, logView } from '../../ensemble/views.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
-import { firstIndexBeyond, countUpToEvent } from './binary-search.ts';
+import { countUpToEvent } from './binary-search.ts';
 
 /** Log history of one server. The entries of `events`, `txns` and `lostBy` correspond. */
 interface ServerLogHistory {

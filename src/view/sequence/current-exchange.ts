@@ -1,5 +1,6 @@
 /** Decides which exchange a chart draws: the one that the cursor or Story is at, or else the latest. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { truncateText } from '../../base/text.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { operationText } from '../../text/narration/operations.ts';
@@ -8,7 +9,7 @@ import { findOpenStep } from '../live/election-steps.ts';
 import { progressViewModel } from '../live/progress.ts';
 import { COMMAND_LENGTH_MAX } from '../live/request-steps.ts';
 import type { Step } from '../live/steps.ts';
-import { countUpToEvent, entriesUpTo, firstIndexBeyond } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import { exchangeBehind, type ExchangeIndex } from './exchange-index.ts';
 import type { ChartSource, Exchange } from './exchange.ts';
 

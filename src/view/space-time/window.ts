@@ -1,7 +1,7 @@
 /** Cuts a window out of the space-time diagram. Arrows that would overlap are drawn once. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { RoleChange } from '../facts/processes.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { ArrowKind } from './arrows.ts';
 import {
   ARROWS_PER_BLOCK,

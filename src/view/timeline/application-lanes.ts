@@ -3,6 +3,7 @@
  * ZooKeeper.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { compareText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
@@ -11,7 +12,6 @@ import { NO_WORKLOAD } from '../../measurements/requests.ts';
 import { LONG_WAIT_US } from '../application/status.ts';
 import type { RequestRecord } from '../live/requests.ts';
 import { groupByKey } from '../logs/collapse.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { AxisRange } from './axis.ts';
 import { leaderSpans } from './leaders.ts';

@@ -1,10 +1,10 @@
 /** The timeline's lane of client requests. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
 import { statusOf } from '../live/request-totals.ts';
 import { latencyOf, type RequestRecord } from '../live/requests.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { AxisRange } from './axis.ts';
 
 export interface RequestMark {

@@ -3,6 +3,7 @@
  * each kind per cell.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
@@ -13,7 +14,6 @@ import { latestResults } from '../live/fault-results.ts';
 import type { Stall } from '../live/requests.ts';
 import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type OngoingFault } from '../record/lane-history.ts';
 import { applicationLanes, type ApplicationLane, type ApplicationSpan } from './application-lanes.ts';

@@ -3,6 +3,7 @@
  * ask here.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { peek } from '../../base/parts.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
@@ -11,7 +12,7 @@ import { currentServers, serverView } from '../../ensemble/views.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
-import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
 import { isUncommitted, type CommitRecord, type CommittedCounters } from '../record/commits.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
 import { findCurrentLeader } from '../stage/leader.ts';

@@ -3,13 +3,13 @@
  * on the tree's size.
  */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { peek, type Parts } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
 import { childrenOf, nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
-import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { CommitRecord, CommittedTxn } from '../record/commits.ts';
 import { isSameVersion, type IdenticalTreeGroup } from './versions.ts';
 

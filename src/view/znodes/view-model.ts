@@ -1,12 +1,13 @@
 /** The Znodes pane, which overlays the servers' trees and folds them to fit its room. */
 
+import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { hasName, noNames, type Names } from '../../zookeeper/server/tree/name-set.ts';
 import { nameOf } from '../../zookeeper/server/tree/path.ts';
 import { childPath, parentPath } from '../../zookeeper/server/tree/path.ts';
-import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { findDifferences, ON_ITS_WAY_US } from './differences.ts';
 import { foldTree, type Branch, type FoldableTree, type FoldingRequest } from './folding.ts';

@@ -3,9 +3,10 @@
  * out.
  */
 
+import { firstIndexBeyond } from '../../../base/binary-search.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import type { SourceLine } from '../../../programs/program.ts';
-import { entriesUpTo, firstIndexBeyond } from '../../record/binary-search.ts';
+import { entriesUpTo } from '../../record/binary-search.ts';
 
 /** A request to ZooKeeper, or a call to another process. */
 export interface ProgramRequest {
