@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { createServer } from 'node:tls';
 import { Queue } from 'bullmq';
+import * as devalue from 'devalue';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { gradingReportJson } from '../../../src/cli/lab/json.ts';
 import { currentBuildId } from '../../../src/cli/queue/build-id.ts';
@@ -229,7 +230,7 @@ suite('redis', findRedis(), () => {
     };
 
     const said = once(worker.stderr!, 'data');
-    await queue.add('task', JSON.stringify({ lab, limitMs: 20_000 }));
+    await queue.add('task', devalue.stringify({ lab, limitMs: 20_000 }));
     expect(String(await said)).toContain('start it with --with');
     expect(existsSync(marker)).toBe(false);
     await queue.close();
