@@ -1,7 +1,6 @@
 // What earlier versions stored must still mean the same. kept-runs.slow.test.ts plays every stored run.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hashText } from '../src/base/hash.ts';
 import { readLink } from '../src/cli/io/link.ts';
