@@ -9,6 +9,7 @@ import { againstError, oneLine, prepareOtherBuild } from '../explain/against/oth
 import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { openThreadPool } from '../workers/pool.ts';
 import { startHuntWorker } from '../workers/start-hunt-worker.ts';
+import type { HuntOptions } from './options.ts';
 
 export interface OtherCheckout {
   /** Returns the report of a task that asked for hashes, with the comparison in their place. */
@@ -18,8 +19,12 @@ export interface OtherCheckout {
 
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
-/** Throws InputError if that checkout can't run a hunt. */
-export async function openOtherCheckout(folder: string, jobs: number): Promise<OtherCheckout> {
+/** Throws InputError if that checkout can't run this hunt. */
+export async function openOtherCheckout(
+  folder: string,
+  { settings, jobs }: HuntOptions,
+  code: string | null,
+): Promise<OtherCheckout> {
   const refuse = (why: unknown): never => {
     throw againstError(`The build in "${folder}" can't repeat this hunt's runs. ${oneLine(why)}`);
   };
@@ -40,6 +45,14 @@ export async function openOtherCheckout(folder: string, jobs: number): Promise<O
     }
     return hashes;
   };
+
+  // One trial run makes a refusal an input error, instead of a failure of every chunk.
+  try {
+    await hashRuns({ settings, code, first: 1, last: 1, wantsHashes: true });
+  } catch (error) {
+    await pool.close();
+    throw error;
+  }
 
   const compare: OtherCheckout['compare'] = async (task, { hashes, ...report }) => {
     assert(hashes !== undefined, 'a chunk reports the hashes that its task asks for');

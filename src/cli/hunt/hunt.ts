@@ -141,7 +141,7 @@ async function runWholeHunt(
   let changed: ChangedRunJson = bestChangedRun([folder?.earlier ?? {}]);
   let otherCheckout: OtherCheckout | null = null;
   try {
-    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options.jobs);
+    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options, code);
     const work = { hunt, options, code, runner, otherCheckout, save: () => void save(jsonOf(false)) };
     const canary = await runCanary(work, terminal);
     const jsonOf = (isOver: boolean): HuntJson => ({

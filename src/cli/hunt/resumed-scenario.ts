@@ -27,7 +27,9 @@ export function findSavedBase(
   }
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
-  const { voters, observers } = fixedEnsembleOf(scenarioFromPlainData({ ...given, name: 'The saved ensemble' }, 'hunt.json'));
+  const { voters, observers } = fixedEnsembleOf(
+    scenarioFromPlainData({ ...given, name: 'The saved ensemble' }, 'hunt.json'),
+  );
   // The parser has checked `given`, which stays exactly as it was saved.
   return { preset, mutations, ensemble: { voters, observers, head: given as FixedEnsemble['head'] } };
 }

@@ -17,9 +17,6 @@ const printed = (command: string, out: string): string[] =>
   new RegExp(`^ {2}zablab (${command} .*)`, 'm').exec(out)![1]!.split(' ');
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
-/** With the default strategy, `--against` first tries a whole batch of walks in the other checkout. */
-const NO_WALKS = ['--strategy', 'varied'];
-
 function bugFlags(code: string): string[] {
   const file = join(newFolder(), 'mine.mjs');
   writeFileSync(file, code);
@@ -61,9 +58,9 @@ test(
     expect((await jsonOf('--runs', '2', '--out', out, '--resume')).changedRun).toEqual(changedRun);
 
     rmSync(join(folder, 'dist/cli/probe.js'));
-    expect(await hunt('--against', folder, '--runs', '1', ...NO_WALKS)).toMatchObject({
-      code: 0,
-      out: expect.stringMatching(/1 of 1 run[^]*too old/),
+    expect(await hunt('--against', folder, '--runs', '1')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('probe.js'),
     });
   },
 );
@@ -107,7 +104,7 @@ test(
   async () => {
     const flags = ['--bug', 'commit-with-minority', '--runs', '9', '--no-shrink'];
     const harmless = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false').folder;
-    const { out } = await hunt(...flags, '--against', harmless, ...NO_WALKS);
+    const { out } = await hunt(...flags, '--against', harmless);
     expect(oneLine(out)).toMatch(/also violates I-\w+ in this run/);
     expect(out).not.toMatch(/consulted|makes the difference/);
     expect((await hunt('--runs', '1')).out).toContain('add `--against`');
@@ -128,7 +125,7 @@ test("an installed package's finding says that the other checkout doesn't have i
         .stdout,
     );
 
-  expect(huntThere('--against', '.', ...NO_WALKS, '--out', newFolder())).toMatch(
+  expect(huntThere('--against', '.', '--out', newFolder())).toMatch(
     /in \. doesn't violate I-\w+ in this run.* zablab explain \S+ --against \./,
   );
 

@@ -36,7 +36,7 @@ test("hunt's worker threads load a custom mutation file, and counterexamples nam
     '--bug',
     mine,
     '--strategy',
-    'all',
+    'mixed',
     '--jobs',
     '2',
     '--seeds',
