@@ -63,7 +63,7 @@ test.for(['configuration', 'service-registry'])(
   'a link to %s from 0.10.0 has its run, and that version’s program still fits',
   async (name) => {
     const { code, err } = await zablab(['run', readFileSync(`test/kept/${name}-0.10.0.fragment`, 'utf8').trim()]);
-    expect({ code, err }).toEqual({ code: 0, err: '' });
+    expect({ code, err }).toEqual({ code: 0, err: expect.stringMatching(/^zablab: Zablab 0.10.0 .* may differ\.\n$/) });
 
     const source = readFileSync(`scenarios/earlier/${name}.ts`, 'utf8');
     const { violation, notes } = runText(withEditedFiles(appText(name), { [`${name}.ts`]: source }));

@@ -75,7 +75,7 @@ test("a release's leader that can't write its snapshot exits", async () => {
 
 test("a link in which 0.14.0's prompt moved a session with `connect` keeps its run", async () => {
   const { code, err } = await zablab(['run', kept('connect-moves-0.14.0.link').trim(), '--json']);
-  expect([code, err]).toEqual([0, '']);
+  expect([code, err]).toEqual([0, expect.stringMatching(/^zablab: Zablab 0.14.0 .* may differ\.\n$/)]);
 });
 
 test('the last of a thousand clients registers', () => {
