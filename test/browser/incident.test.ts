@@ -9,14 +9,14 @@ import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { workbench } from './workbench.ts';
 
-async function drop(page: Page, name: string, text: string): Promise<void> {
+async function drop(page: Page, name: string, text: string, encoding: BufferEncoding = 'utf8'): Promise<void> {
   await page.evaluate(
-    ([file = '', content = '']) => {
+    ([file, bytes]) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([content], file));
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], file));
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     },
-    [name, text],
+    [name, [...Buffer.from(text, encoding)]] as const,
   );
 }
 
@@ -50,7 +50,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: 'No root cause found' }).waitFor();
     await page.getByText("1 of 1 warnings and errors wasn't recognized").waitFor();
     await page.getByText('The <b>widget</b> failed').first().waitFor();
-    await drop(page, 's2.txt', sample('faults/heap-is-full.txt'));
+    await drop(page, 's2.txt', sample('faults/heap-is-full.txt'), 'utf16le');
     await page.getByRole('heading', { name: "s2's Java heap is full" }).waitFor();
   });
 
@@ -70,7 +70,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Try an example' }).waitFor();
     await drop(page, 'zoo.cfg', 'dataDir=/data\nclientPort=2181\nsnapcount=9\n');
     await page.getByText('Starts', { exact: true }).waitFor();
-    await drop(page, 'compose.yaml', 'name: shop\nservices:\n  zk: { image: bitnami/zookeeper }\n');
+    await drop(page, 'compose.yaml', '\ufeffname: shop\nservices:\n  zk: { image: bitnami/zookeeper }\n', 'utf16le');
     await page.getByText('Refused: the image needs ALLOW_ANONYMOUS_LOGIN').waitFor();
   });
 
