@@ -1,10 +1,9 @@
 /** A hunt of a built-in scenario resumes from what hunt.json holds, because a later version may have rewritten it. */
 
-import { scenarioFromPlainData } from '../../scenario/parse-scenario.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { readPlainOrNull } from '../../scenario/yaml-text.ts';
 import { fixedEnsembleOf, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
-import type { FixedEnsemble } from '../../search/strategies/plan.ts';
 import type { HuntJson } from './json.ts';
 import { isFromThisBuild } from './other-builds.ts';
 import { scriptKey } from './script-key.ts';
@@ -27,11 +26,7 @@ export function findSavedBase(
   }
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
-  const { voters, observers } = fixedEnsembleOf(
-    scenarioFromPlainData({ ...given, name: 'The saved ensemble' }, 'hunt.json'),
-  );
-  // The parser has checked `given`, which stays exactly as it was saved.
-  return { preset, mutations, ensemble: { voters, observers, head: given as FixedEnsemble['head'] } };
+  return { preset, mutations, ensemble: fixedEnsembleOf(parseScenario(JSON.stringify(given), 'hunt.json')) };
 }
 
 /** Whether a `--set` asks for another value than the script has under `options`. */

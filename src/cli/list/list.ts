@@ -37,8 +37,8 @@ export interface ListFlags extends OutputFlags {
 const LIST_KINDS = ['scenarios', 'verbs', 'presets', 'mutations', 'properties', 'rules', 'settings'] as const;
 type ListKind = (typeof LIST_KINDS)[number];
 
-/** The names that the help uses, then other accepted ones. JSON fields keep the names in LIST_KINDS. */
-const KIND_NAMES = {
+/** The names that the help uses. JSON fields keep the names in LIST_KINDS. */
+const KIND_NAMES: Readonly<Record<string, ListKind>> = {
   scenarios: 'scenarios',
   verbs: 'verbs',
   presets: 'presets',
@@ -46,11 +46,11 @@ const KIND_NAMES = {
   invariants: 'properties',
   rules: 'rules',
   settings: 'settings',
-} as const;
+};
 
 function parseListKind(name: string): ListKind {
-  const known = Object.keys(KIND_NAMES) as (keyof typeof KIND_NAMES)[];
-  return KIND_NAMES[parseChoice(name === 'faults' ? 'verbs' : name, known, 'list', 'list')];
+  if (name === 'faults') return 'verbs';
+  return KIND_NAMES[parseChoice(name, Object.keys(KIND_NAMES), 'list', 'list')] ?? 'scenarios';
 }
 
 export function listCommand(kind: string | undefined, flags: ListFlags, terminal: Terminal): ExitCode {
