@@ -94,7 +94,7 @@ test("a bug's file travels with the run, and saving it changes the run", async (
   const first = await read();
   const traceOf = async ({ content }: typeof first) =>
     (await runJson(await writeFragment({ ...content.link, event: null }))).traceHash;
-  expect(first.content.link).toMatchObject({ choices: { bug: ['never'] }, event: expect.any(Number) });
+  expect(first.content.link).toMatchObject({ choices: { mutate: ['never'] }, event: expect.any(Number) });
   expect(await traceOf(first)).toBe((await runJson(named, '--bug', bug)).traceHash);
 
   writeFileSync(bug, 'export const commits = (isQuorum) => isQuorum;\n');
