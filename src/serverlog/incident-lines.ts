@@ -72,9 +72,14 @@ export function describeWorstIncident(report: IncidentReport): string | null {
 
 function impactText({ outages }: LogIncident, { servers }: IncidentReport): string {
   const [worst] = outages;
-  const failover = worst.kind === 'server' ? outages.find(({ kind }) => kind === 'leader') : undefined;
   const isClient = servers.some(({ subject, role }) => subject === worst.server && role === 'client');
-  return [...(failover === undefined ? [] : [outageText(failover, false)]), outageText(worst, isClient)].join(', and ');
+  const impact = outageText(worst, isClient);
+
+  // After a quick failover, what's left to fix is the server that stays out.
+  const absence = outages.find((outage) => severityOf(outage) === 'server');
+  return severityOf(worst) === 'failover' && absence !== undefined
+    ? `${impact}, and ${outageText(absence, false)}`
+    : impact;
 }
 
 function outageText(outage: Outage, isClient: boolean): string {

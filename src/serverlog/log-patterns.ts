@@ -32,7 +32,7 @@ export type LoggedState = ServerState | 'started' | 'stopped';
  * - `syncs`: it has caught up with its leader.
  * - `follows`: it gets proposals from its leader, so it caught up earlier. Before 3.5, nothing else may show that.
  * - `follower`: {sid} follows it.
- * - `dismisses`: it closes the connection of its follower {sid}.
+ * - `dismisses`: it closes the connection of its follower {sid}, or of the one that the logging thread served.
  * - `hears`, `loses`: it has contact with {sid} or {from}, or has lost contact. Without an ID, that's the leader.
  * - `opens`: {session} begins. Every server logs this, and the session ID says where it was opened.
  * - `serves`, `drops`: the client of {session} is connected to it, or no longer is.
@@ -67,7 +67,11 @@ const vote = {
 } as const;
 
 const election: readonly LogPattern[] = [
-  { message: 'New election. My id = {sid}, proposed zxid={zxid}', text: 'votes for itself (last zxid {zxid})' },
+  {
+    message: 'New election. My id = {sid}, proposed zxid={zxid}',
+    text: 'votes for itself (last zxid {zxid})',
+    state: 'looking',
+  },
   {
     message:
       'Notification: my state:{mine}; n.sid:{from}, n.state:{state}, n.leader:{leader}, n.round:{round}, n.peerEpoch:{epoch}, n.zxid:{zxid}, {}',
@@ -160,6 +164,7 @@ const loss: readonly LogPattern[] = [
   {
     message: '******* GOODBYE {address} ********',
     text: 'closes its connection to the follower or observer at {address}',
+    shows: 'dismisses',
   },
 ];
 

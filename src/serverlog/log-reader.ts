@@ -156,8 +156,8 @@ function takeEntry(
   const [exception] = entry.exceptions;
   const stated = known ?? (exception === undefined ? null : matchPattern(exception.replace(/^[\w.$]+: /, '')));
   if (stated?.pattern.isRoutine === true) {
-    if (counts.routine < logs.eventsMax / 2) counts.routine += Math.max(1, recordFacts(source, entry.atMs, stated));
-  } else if (stated !== null) counts.facts += recordFacts(source, entry.atMs, stated);
+    if (counts.routine < logs.eventsMax / 2) counts.routine += Math.max(1, recordFacts(source, entry, stated));
+  } else if (stated !== null) counts.facts += recordFacts(source, entry, stated);
 
   counts.facts += source.periods.length + source.absences.length - periods;
   if (counts.facts > logs.eventsMax * FACTS_PER_EVENT) throw new TooManyEventsError(file.name);

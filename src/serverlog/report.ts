@@ -87,8 +87,15 @@ const NO_INCIDENT = 'These logs show no incident';
 const HARM_TEXTS: Readonly<Record<Outage['kind'], string>> = {
   data: 'data was lost or had diverged',
   leader: 'the servers lost their leader',
-  server: 'a server or client was cut off',
+  server: 'a server or client lost its connection',
   session: 'a session ended',
+};
+
+const MISSING_LOG_ADVICE: Readonly<Record<Outage['kind'], string>> = {
+  data: "Add every server's whole log.",
+  leader: "The old leader's log would tell, and so would the exception lines below each warning.",
+  server: "Its own log and the leader's would tell, with the exception lines below each warning.",
+  session: "The client's log would tell.",
 };
 
 /** Returns the heading of the findings that aren't the root cause, nor harmless. */
@@ -105,7 +112,9 @@ export function explainMissingRootCause(report: IncidentReport): string {
   if (showsFailure) return 'The logs show that something failed, but not why. What they do show is listed below.';
 
   const worst = incidents[0]?.outages[0];
-  if (worst !== undefined) return `The logs show that ${HARM_TEXTS[worst.kind]}, but not why.`;
+  if (worst !== undefined) {
+    return `The logs show that ${HARM_TEXTS[worst.kind]}, but not why. ${MISSING_LOG_ADVICE[worst.kind]}`;
+  }
 
   const downtime = describeDowntime(report);
   if (downtime !== null) return downtime;

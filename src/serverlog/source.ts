@@ -87,6 +87,8 @@ export interface LogSource {
   readonly connections: number[];
   /** For each server that a client has failed to use since then, whether it refused the latest connection. */
   readonly refusals: Map<string, boolean>;
+  /** The follower that each of a leader's LearnerHandler threads serves, by the thread's name. */
+  readonly handlers: Map<string, string>;
   /** Hosts that have identified themselves on this server's quorum port. */
   readonly learners: Set<string>;
   /**
@@ -202,6 +204,7 @@ function newSource({ file, all }: LogFileSources, entry: ServerLogEntry): LogSou
     voteArrivals: new Map(),
     connections: [],
     refusals: new Map(),
+    handlers: new Map(),
     learners: new Set(),
     strangers: new Map(),
   };

@@ -1,8 +1,9 @@
 /** Follows a process through its log: its release, its settings, and the states that it goes through. */
 
 import { voteKey } from './clock-skew.ts';
-import { extractFacts, identifyCaller, isNewFact, impliedServerState } from './facts.ts';
+import { extractFacts, identifyCaller, isNewFact, impliedServerState, type LoggedFact } from './facts.ts';
 import type { PatternMatch } from './match-patterns.ts';
+import type { ServerLogEntry } from './read/entries.ts';
 import { isStandalone, type StatePeriod, type LogQuote, type LogSource } from './source.ts';
 
 const ENVIRONMENT = /^(?:Server|Client) environment:(zookeeper\.version|host\.name)=(\S+)/;
@@ -94,7 +95,8 @@ function recordSilence({ silences, settledSilences, last }: LogSource, after: Lo
 const VOTES_MAX = 20_000;
 
 /** Returns the number of new facts in a matched message, after recording them and its vote. */
-export function recordFacts({ facts, contacts, voteArrivals }: LogSource, atMs: number, known: PatternMatch): number {
+export function recordFacts(source: LogSource, { atMs, context }: ServerLogEntry, known: PatternMatch): number {
+  const { facts, contacts, voteArrivals } = source;
   const vote = voteKey(known.values);
   if (vote !== null && voteArrivals.size < VOTES_MAX && !voteArrivals.has(vote)) voteArrivals.set(vote, atMs);
 
@@ -103,7 +105,31 @@ export function recordFacts({ facts, contacts, voteArrivals }: LogSource, atMs: 
   if (caller !== undefined && voteArrivals.size > 0) return 0;
 
   const shown = caller === undefined ? extractFacts(known, atMs) : identifyCaller(caller, atMs, contacts);
-  const news = shown.filter((fact) => isNewFact(fact, contacts));
+  const news = shown
+    .flatMap((fact) => nameFollower(fact, source, context) ?? [])
+    .filter((fact) => isNewFact(fact, contacts));
   facts.push(...news);
   return news.length;
+}
+
+const HANDLER_THREAD = /LearnerHandler-\S*?\/\S+?:\d+(?!:?\d)/;
+
+/**
+ * Returns the fact, with the follower's name if it's a leader's GOODBYE. Only newer releases log that name, but the
+ * thread logged it when the follower joined. Null if it's unknown, or has just been recorded.
+ */
+function nameFollower(fact: LoggedFact, { handlers }: LogSource, context: string): LoggedFact | null {
+  if (fact.shows !== 'follower' && fact.shows !== 'dismisses') return fact;
+
+  const thread = HANDLER_THREAD.exec(context)?.[0];
+  if (thread === undefined) return fact.about === '' ? null : fact;
+
+  if (fact.shows === 'follower') {
+    handlers.set(thread, fact.about);
+    return fact;
+  }
+
+  const about = fact.about === '' ? handlers.get(thread) : fact.about;
+  handlers.delete(thread);
+  return about === undefined ? null : { ...fact, about };
 }

@@ -35,6 +35,8 @@ export interface LogTimeline {
   readonly servers: readonly LoggedServer[];
   /** All servers with an ID that the logs come from or mention. */
   readonly members: readonly string[];
+  /** What the other servers logged about their contact with each member, in order. */
+  readonly contacts: ReadonlyMap<string, readonly LoggedFact[]>;
   /** Whether the logs cover more than one date. */
   readonly spansDays: boolean;
 }
@@ -55,10 +57,12 @@ export function buildLogTimeline({ sources, counts, eventsMax }: ParsedLogs): Lo
   );
 
   const dates = new Set(servers.flatMap(({ firstMs, lastMs }) => [firstMs, lastMs].filter(hasDate).map(formatDate)));
+  const members = serverNames(servers);
   return {
     servers,
     events: dropSharedDuplicates(events.sort((a, b) => a.atMs - b.atMs)),
-    members: serverNames(servers),
+    members,
+    contacts: listContacts(members, servers),
     spansDays: dates.size > 1,
   };
 }
@@ -247,6 +251,16 @@ function serverNames(servers: readonly LoggedServer[]): string[] {
     for (const { about, shows } of facts) if (about.startsWith('s') && shows !== 'dismisses') names.add(about);
   }
   return [...names].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
+}
+
+function listContacts(members: readonly string[], servers: readonly LoggedServer[]): Map<string, LoggedFact[]> {
+  const contacts = new Map(members.map((name): [string, LoggedFact[]] => [name, []]));
+  for (const { name, facts } of servers) {
+    for (const fact of facts) if (fact.about !== name) contacts.get(fact.about)?.push(fact);
+  }
+
+  for (const facts of contacts.values()) facts.sort((a, b) => a.atMs - b.atMs);
+  return contacts;
 }
 
 export function periodAt({ periods }: LoggedServer, atMs: number): StatePeriod | undefined {

@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { fixtures } from '../datadir/files.ts';
+import { frozen } from '../serverlog/entries.ts';
 import { logLine, sample, sixIncidents } from '../serverlog/read.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
@@ -36,8 +37,15 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('slider', { name: 'Events' }).press('End');
     await page.locator('.incident-events li[aria-current]', { hasText: '18:49:55.676' }).waitFor();
     expect(await accessibilityViolations(page, '.incident')).toEqual([]);
-    await page.getByRole('button', { name: 'Remove s3.txt' }).click();
-    await page.getByRole('heading', { name: /loses its leader, which stopped responding/ }).waitFor();
+
+    // The user's own logs replace the example, and can be removed one by one.
+    await page.getByRole('button', { name: 'Remove Example logs' }).waitFor();
+    const [s1 = '', , s3 = ''] = frozen({});
+    await drop(page, 'one.log', s1);
+    await page.getByRole('heading', { name: 's1 loses its leader, which stopped responding' }).waitFor();
+    await drop(page, 'three.log', s3);
+    await page.getByRole('button', { name: 'Remove three.log' }).click();
+    await page.getByRole('heading', { name: 's1 loses its leader, which stopped responding' }).waitFor();
     await page.getByRole('button', { name: 'See a similar failure' }).click();
     await page.getByText('Deposed leader').first().waitFor();
   });

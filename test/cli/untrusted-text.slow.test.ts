@@ -106,7 +106,7 @@ describe('control characters in untrusted text are escaped', () => {
       .replace(/"traceHash":"\w+"/, `"traceHash":"${EVIL}"`);
     const { out, err } = await zablab(['replay', fileOf('evil.ndjson', changed)]);
     expectHarmless(out + err);
-    expect(out).toContain(String.raw`version \x1b[31m\nFORGED`);
+    expect(out).toContain(String.raw`Zablab \x1b[31m\nFORGED`);
   });
 
   test('hunt --merge', async () => {

@@ -65,7 +65,7 @@ describe('incidents recorded on three real servers', () => {
     ['disk-full', "s2's disk is full"],
     ['session-expires', 's3 expires session 0x100002f8e050000 after 4000 ms without a heartbeat'],
     ['leader-frozen-briefly', 'The leader, s2, froze for at least 14 seconds', 1],
-    ['followers-killed', 's1 and s2 were down, so s3 lost its quorum'],
+    ['followers-killed', 's2 stopped or was killed, and s1 was already down'],
     // These have port probes, slow fsyncs, and clients that come and go.
     ['busy-leader-frozen', 'The leader, s3, froze for at least 13 seconds', 1],
     ['busy-disks-stall', "s2's disk stalled: an fsync took 12000 ms", 3],

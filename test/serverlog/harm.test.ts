@@ -46,7 +46,15 @@ test.for([
     running + closesSocket(93) + expires(100),
     /whose connection had closed/,
   ],
-  ['many clients exit together', manyExpiries(40), /whose connection had closed/],
+  [
+    'two clients exit seconds apart',
+    running +
+      closesSocket(90).replace('0x7a', '0x7b') +
+      closesSocket(93) +
+      expires(98).replace('0x7a', '0x7b') +
+      expires(100),
+    /whose connection had closed/,
+  ],
   [
     'a client exits, and another opens a session from its address',
     running + serves(2) + closesSocket(93) + expires(100) + servesAnother(101),
@@ -205,7 +213,7 @@ describe('sessions that expire together', () => {
     expect(stepsOf(all)).not.toMatch(/other servers' logs/);
   });
 
-  test('are an incident exactly if a client comes back, and only those that do are counted', () => {
+  test('are an incident unless one client exits, and only those that come back are blamed on something', () => {
     const property = fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 50 }), (comesBack) => {
       const forEach = (entry: string, chosen = comesBack.map(() => true)): string =>
         chosen.map((isChosen, i) => (isChosen ? entry.replace('0x7a', `0x7${i}`) : '')).join('');
@@ -213,10 +221,11 @@ describe('sessions that expire together', () => {
       const { rootCause } = reportOn([running + forEach(closesSocket(93)) + forEach(expires(100)) + returns]);
 
       const count = comesBack.filter(Boolean).length;
-      expect(rootCause === null).toBe(count === 0);
+      expect(rootCause === null).toBe(count === 0 && comesBack.length === 1);
+      expect(rootCause?.id === 'sessions-dropped-together').toBe(count === 0 && comesBack.length > 1);
       expect(rootCause?.title.startsWith(`${count} sessions expired together`) === true).toBe(count > 1);
     });
-    fc.assert(property, { numRuns: 25 });
+    fc.assert(property, { numRuns: 25, examples: [[[false]], [[false, false]]] });
   });
 });
 
@@ -271,7 +280,7 @@ const missingFile = warn(
 
 test.for([
   ['one start with a single server.N line', oneServer + startsAlone(0) + oneServer, { standalone: 1 }],
-  ['many expiries', manyExpiries(40), { standalone: 1, 'client-left': 40 }],
+  ['many expiries', manyExpiries(40), { standalone: 1 }],
   ['an error that is printed again', `${missingFile}${invalidConfig}\n`, {}],
   ['a peer that joins', follows(0, 1) + callsBack(2), {}],
   ['a peer that never calls back', follows(0, 1) + callsBack(2) + callsBack(30), { 'waits-for-callback': 2 }],
@@ -319,7 +328,7 @@ describe('the log of a 3.4 follower that loses two leaders just before it ends',
 
   test('blames both, and counts both outages', () => {
     const { rootCause, incidents } = reportWith('');
-    expect(rootCause?.title).toBe('s2 and s3 were down, so s1 lost its quorum');
+    expect(rootCause?.title).toBe('s3 stopped or was killed, and s2 was already down');
     expect(incidents[0]?.outages).toContainEqual(
       expect.objectContaining({ server: 's1', repeats: { times: 2, betweenMs: 3800 } }),
     );

@@ -378,12 +378,12 @@ describe('a recording of six incidents', () => {
    * worst).
    */
   const STRETCHES = [
-    { from: '10:04:00', fault: '10:04:18', causes: ['leader-stopped'], rank: 5 },
+    { from: '10:04:00', fault: '10:04:18', causes: ['leader-stopped'], rank: 4 },
     { from: '10:05:00', fault: '10:05:30', causes: ['majority-stopped'], rank: 1 },
     { from: '10:07:00', fault: '10:07:23', causes: ['session-timed-out'], rank: 6 },
     { from: '10:08:00', fault: '10:08:36', causes: ['leader-frozen'], rank: 3 },
     { from: '10:09:30', fault: '10:10:02', causes: ['leader-stopped', 'server-stopped'], rank: 2 },
-    { from: '10:11:40', fault: '10:12:16', causes: ['server-stopped'], rank: 4 },
+    { from: '10:11:40', fault: '10:12:16', causes: ['server-stopped'], rank: 5 },
   ].map((stretch) => ({
     ...stretch,
     fromMs: Date.parse(`2027-01-03T${stretch.from}Z`),
@@ -399,11 +399,11 @@ describe('a recording of six incidents', () => {
 
   test('gives each its time, length, and cause', () => {
     expect(linesOf([sixIncidents()])).toEqual([
-      '10:05:31: the ensemble had no leader for 49.4 s. s1 and s3 were down, so s2 lost its quorum.',
+      '10:05:30: the ensemble had no leader for 50.2 s. s1 and s3 were down, so s2 lost its quorum.',
       '10:10:23: the ensemble had no leader for 29.5 s. The leader, s2, stopped or was killed, and s1 was already down.',
       '10:08:36: the ensemble had no leader for 5.5 s. The leader, s3, froze for at least 20 seconds.',
-      '10:10:02: s1 was outside the quorum for 72.7 s. s1 stopped or was killed (1 more incident like this, for 33.3 s in all).',
       '10:04:18: the ensemble had no leader for 808 ms. The leader, s3, stopped or was killed.',
+      '10:10:02: s1 was outside the quorum for 72.7 s. s1 stopped or was killed (1 more incident like this, for 33.3 s in all).',
       '10:07:30: a session ended. s3 expires session 0x200003729490005 after 6000 ms without a heartbeat.',
     ]);
   });
@@ -469,7 +469,7 @@ describe('a recording of six incidents', () => {
   test.for([
     ['zk1', 's1 stopped or was killed'],
     ['zk2', 's1 and s3 were down'],
-    ['zk3', 's1 and s2 were down'],
+    ['zk3', 's2 stopped or was killed, and s1 was already down'],
   ] as const)(
     "puts a lasting problem first in %s's log alone, and claims nothing about the ensemble",
     ([name, worst]) => {
@@ -510,9 +510,9 @@ describe('several incidents', () => {
       '09:00:10: s3 had no leader',
     ],
     [
-      'a missing server outranks a failover',
+      'even a failover outranks a missing server',
       outage(10, 2) + refusedBy(100, 3, 1) + refusedBy(400, 3, 1),
-      '09:01:40: s1 was outside the quorum',
+      '09:00:10: s3 had no leader',
     ],
     [
       'a failover outranks an ended session',
@@ -541,7 +541,7 @@ describe('several incidents', () => {
     expect(incidents[0]?.cause?.id).toBe('fsync-stall');
   });
 
-  test('without INFO lines, leave out a retry that stops, and rank a failover below a server that stays down', () => {
+  test('without INFO lines, leave out a retry that stops, and rank a failover above a server that stays down', () => {
     const retry = warn(
       0,
       1,
@@ -553,8 +553,8 @@ describe('several incidents', () => {
       elects(2) + warn(300, 2, 'Got zxid 0x200000001 expected 0x1'),
     ]);
     expect(incidents.map(({ outages: [{ kind, end }] }) => `${kind} ${end}`)).toEqual([
-      'server open',
       'leader unknown',
+      'server open',
     ]);
   });
 

@@ -117,7 +117,7 @@ describe('two leaders', () => {
     const { twoLeaders, rootCause } = reportOn(
       frozen.map((text, i) => (i === 2 ? only(text, /^.{11}18:49:[012]/) : text)),
     );
-    expect([twoLeaders, rootCause?.id]).toEqual([[], 'leader-silent']);
+    expect([twoLeaders, rootCause?.id]).toEqual([[], 'leader-unresponsive']);
   });
 
   test('a client stays on its last known server until that server closes all connections', () => {

@@ -15,6 +15,8 @@ export const INCIDENT_TEXT = {
   files: 'Choose files',
   directory: 'Choose a directory',
   sample: 'Try an example',
+  exampleFiles: 'Example logs',
+  openOwn: 'Open your own',
   add: 'Add files',
   pasted: 'pasted.log',
   reading: 'Reading…',

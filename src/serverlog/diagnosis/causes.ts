@@ -50,7 +50,7 @@ export function findCauses(
   if (losses.length > 0 || stepDowns.length > 0) {
     // A delay can only make something time out, and nothing had to if a majority was down.
     const suspects = [...(majority?.id === 'majority-stopped' ? [] : stalls), ...failures].filter(
-      ({ server }) => server.role !== 'client',
+      (fault) => fault.server.role !== 'client' && !isCoveredBy(majority, fault),
     );
     const sinceMs = Math.min(...losses.map(({ atMs }) => atMs), ...stepDowns.map(({ firstMs }) => firstMs));
     const isOwn = new Set(own);
@@ -75,6 +75,17 @@ export function findCauses(
   const isCause = (fault: Fault): boolean =>
     own.some((report) => reachesSession(fault, report) && leadsTo(fault, report));
   return { findings: [], reports: own, causes: faults.filter(isCause) };
+}
+
+/**
+ * Whether the entry adds nothing to a lost majority. That accounts for each follower that timed out, and connections
+ * keep failing afterward while there's no quorum.
+ */
+function isCoveredBy(majority: Finding | null, { match: { rule }, firstMs }: Fault): boolean {
+  if (majority === null) return false;
+
+  const isFailedConnection = rule.canPass === true || rule.id === 'sync-timeout';
+  return rule.id === 'follower-silent' || (isFailedConnection && firstMs > majority.atMs);
 }
 
 /** Whether the fault kept a server from working in the ensemble. One that the server outlived didn't. */

@@ -5,6 +5,7 @@ import { RULE_WEIGHTS } from '../rules/rule.ts';
 import { between, serversEndMs, type LogTimeline } from '../timeline.ts';
 import { findCauses, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
+import { withEarlierDropouts, type Dropout } from './dropouts.ts';
 import { findEpisodes, recoveryMs, type Episode, type Fault } from './episodes.ts';
 import { excuseExpiries, listExpiries, type Expiries } from './expiries.ts';
 import type { Evidence, Finding } from './finding.ts';
@@ -12,7 +13,6 @@ import { findHarmfulStall } from './harm.ts';
 import { compareOutages, groupOutages, type OutageGroup } from './incidents.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
 import { findSharedExpiry, findUnexplainedRejections } from './lost-sessions.ts';
-import { findLostMajority } from './majority.ts';
 import { duplicateIdFindings, standaloneFindings } from './membership.ts';
 import { findOutages } from './outages.ts';
 import { ruleFindings } from './rule-findings.ts';
@@ -52,15 +52,25 @@ interface Explanation {
   /** The findings that combine several entries. */
   readonly combined: readonly Finding[];
   readonly involved: ReadonlySet<Fault>;
-  readonly hasCause: boolean;
+  /** Whether a fault may be behind it, or it hit several sessions at once. Then no expiry is excused. */
+  readonly isSuspicious: boolean;
   /** The rules whose entries only follow from another finding. */
   readonly explained: ReadonlySet<string>;
   /** The cause, followed by the other findings about this incident. */
   readonly findings: readonly Finding[];
+  /** The servers that were already out, and without which the cause would have done less harm. */
+  readonly earlier: readonly Dropout[];
 }
 
 /** Servers log these when their peers are stopped, whether on purpose or not. */
-const STOP_IDS = ['leader-stopped', 'majority-stopped', 'leader-closed', 'quorum-lost', 'peer-refuses'];
+const STOP_IDS = [
+  'leader-stopped',
+  'majority-stopped',
+  'majority-disconnected',
+  'leader-closed',
+  'quorum-lost',
+  'peer-refuses',
+];
 const CLOSING_IDS = ['leader-closed', 'leader-reset'];
 
 export function diagnose(timeline: LogTimeline): Diagnosis {
@@ -68,7 +78,7 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   const sightings = findEpisodes(servers);
   const clues = gatherClues(timeline, sightings);
   const endMs = serversEndMs(servers);
-  const explanations = groupOutages(findOutages(timeline, clues.faults), endMs).map((group) => explain(group, clues));
+  const explanations = groupOutages(findOutages(clues), endMs).map((group) => explain(group, clues));
   const excuses = new Map(explanations.flatMap((each) => listExcusedExpiries(each, clues)));
   const isExcused = ({ group }: Explanation): boolean =>
     group.signs.every(({ fault }) => fault !== undefined && excuses.has(fault));
@@ -98,13 +108,13 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
     .sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
   const fallback =
     incidents.length > 1 ? undefined : rest.find(({ weight, lacksHarm }) => weight !== 'symptom' && lacksHarm !== true);
-  const rootCause = own[0] ?? fallback ?? null;
+  const mainCause = own[0] ?? fallback;
 
-  const diagnosed = incidents.map(({ group: { outages, lines }, findings }, i) => ({
-    outages,
-    lines,
-    cause: i === 0 ? rootCause : (findings[0] ?? null),
-  }));
+  const diagnosed = incidents.map(({ group: { outages, lines }, findings, earlier }, i) => {
+    const cause = i === 0 ? mainCause : findings[0];
+    return { outages, lines, cause: cause === undefined ? null : withEarlierDropouts(cause, earlier, timeline) };
+  });
+  const rootCause = diagnosed[0]?.cause ?? mainCause ?? null;
 
   const told = new Set([rootCause?.id, ...diagnosed.map(({ cause }) => cause?.id)]);
   const others = [...own, ...rest].filter(({ id }) => !told.has(id) && told.add(id).has(id));
@@ -121,8 +131,8 @@ function withHarm(stall: Finding, harm: Evidence): Finding {
  * Returns each expiry that hurt nobody, with its harmless version. After a stall or another outage, clients may have
  * left for that reason.
  */
-function listExcusedExpiries({ group, hasCause }: Explanation, { expiries }: Clues): [Fault, Fault][] {
-  if (hasCause || !endsOnlySessions(group)) return [];
+function listExcusedExpiries({ group, isSuspicious }: Explanation, { expiries }: Clues): [Fault, Fault][] {
+  if (isSuspicious || !endsOnlySessions(group)) return [];
 
   return group.signs.flatMap(({ fault }): [Fault, Fault][] => {
     const excused = fault === undefined ? null : excuseExpiries(fault, expiries);
@@ -177,14 +187,13 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
     .sort((a, b) => a.quote.atMs - b.quote.atMs);
 
   const { losses, absences } = lossesAndAbsences(group);
-  const stepDown = shown.findLast(({ match }) => match.rule.ends === 'quorum');
-  const lost =
-    stepDown === undefined
-      ? (signs.find((sign) => sign.majority !== undefined)?.majority ?? null)
-      : findLostMajority(timeline, stepDown.server, stepDown.quote.atMs, nearby, stepDown);
+  const lost = signs.find((sign) => sign.majority !== undefined);
 
   // What happened to the leader says more, unless it stepped down itself because the others were down.
-  const majority = losses.length === 0 || (stepDown !== undefined && lost?.id === 'majority-stopped') ? lost : null;
+  const hasSteppedDown = lost?.fault !== undefined && lost.majority?.finding.id === 'majority-stopped';
+  const lostMajority = losses.length === 0 || hasSteppedDown ? lost?.majority : undefined;
+  const majority = lostMajority?.finding ?? null;
+  const earlier = (losses[0] ?? lostMajority)?.earlier ?? [];
   const combined = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority]), ...absences];
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
@@ -195,8 +204,9 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   ]);
 
   const isUnexplained = ({ match }: Fault): boolean => !explained.has(match.rule.id);
+  const suspects = nearby.filter((fault) => isUnexplained(fault) && !isAbout(fault, earlier));
   const signals = { losses, majority, absences, faults: shown.filter(isUnexplained), untilMs: lines.toMs };
-  const { findings, reports, causes } = findCauses(signals, nearby.filter(isUnexplained));
+  const { findings, reports, causes } = findCauses(signals, suspects);
 
   const involved = new Set([...reports, ...causes]);
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
@@ -215,7 +225,13 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
       (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
     );
 
-  return { group, combined, involved, hasCause: causeIds.size > 0, explained, findings: ranked };
+  const isSuspicious = causeIds.size > 0 || shared.length > 0;
+  return { group, combined, involved, isSuspicious, explained, findings: ranked, earlier };
+}
+
+/** Whether one of these servers logged the entry, or is the peer that it names. */
+function isAbout({ server, match }: Fault, dropouts: readonly Dropout[]): boolean {
+  return dropouts.some(({ name }) => name === server.name || name === `s${match.groups['sid']}`);
 }
 
 /** Returns the rules by which a follower that its leader has dropped reports the closed connection when it resumes. */
@@ -248,7 +264,7 @@ function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: Diagnosed
 
   const { server, fromMs, toMs, finding } = ofLeader;
   return {
-    losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding }],
+    losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding, earlier: [] }],
     absences: departures,
   };
 }

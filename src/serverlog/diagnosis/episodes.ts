@@ -187,6 +187,8 @@ function withFollower({ match, firstMs }: RuleMatches, { facts, aheadMs }: Logge
 }
 
 function isTransient(episode: Episode): boolean {
+  if (episode.match.rule.followsWait === true) return false;
+
   const hasPassed = isOver(episode) || stopsRetrying(episode) || isRoutineCallback(episode);
   return hasPassed && episode.match.rule.canPass === true && lengthMs(episode) < TRANSIENT_MS_MAX;
 }

@@ -70,6 +70,11 @@ export function stopAdvice(names: string, when: string): string {
   return `Find out what stopped ${names}. Check for a restart or deployment, the kernel's OOM killer, and failed liveness probes ${when}.`;
 }
 
+export function freezeText(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  return `froze for at least ${seconds < 120 ? pluralize(seconds, 'second') : roughDurationText(seconds * 1000)}`;
+}
+
 const HOUR_MS = 3_600_000;
 
 export function roughDurationText(ms: number): string {

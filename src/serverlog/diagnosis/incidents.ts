@@ -75,7 +75,7 @@ export function groupOutages(signs: readonly Sign[], endMs: number): OutageGroup
 /** Negative if `a` is worse. Among outages of one severity, an open one is the worst, and then the longest. */
 export function compareOutages(a: Outage, b: Outage): number {
   return (
-    severityOf(a) - severityOf(b) ||
+    SEVERITIES.indexOf(severityOf(a)) - SEVERITIES.indexOf(severityOf(b)) ||
     Number(b.end === 'open') - Number(a.end === 'open') ||
     rankedLengthMs(b) - rankedLengthMs(a)
   );
@@ -86,19 +86,19 @@ function rankedLengthMs(outage: Outage): number {
   return outageMs(outage) + (outage.began === 'earlier' ? DEFAULT_TIMEOUT_MS : 0);
 }
 
-const SEVERITIES = ['data', 'leader', 'server', 'failover', 'unmeasured absence', 'brief absence', 'session'] as const;
+/** Worst first. Every client feels even a brief failover, but only its own clients feel a missing server. */
+const SEVERITIES = ['data', 'leader', 'failover', 'server', 'unmeasured absence', 'brief absence', 'session'] as const;
 
-/** 0 is the worst. */
-export function severityOf(outage: Outage): number {
+export function severityOf(outage: Outage): (typeof SEVERITIES)[number] {
   const { kind, end, mayBeBrief } = outage;
   const lengthMs = rankedLengthMs(outage);
   if (kind === 'leader' && (end === 'recovered' || mayBeBrief === true) && lengthMs < FAILOVER_MS_MAX) {
-    return SEVERITIES.indexOf('failover');
+    return 'failover';
   }
 
-  if (kind === 'server' && end === 'unknown') return SEVERITIES.indexOf('unmeasured absence');
-  if (kind === 'server' && end === 'recovered' && lengthMs < ABSENCE_MS_MIN) return SEVERITIES.indexOf('brief absence');
-  return SEVERITIES.indexOf(kind);
+  if (kind === 'server' && end === 'unknown') return 'unmeasured absence';
+  if (kind === 'server' && end === 'recovered' && lengthMs < ABSENCE_MS_MIN) return 'brief absence';
+  return kind;
 }
 
 function keyOf({ kind, server }: Outage): string {

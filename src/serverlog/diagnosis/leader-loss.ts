@@ -5,15 +5,33 @@ import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
 import {
   between,
+  correctClockSkew,
   formatLogSecond,
   lastIndexAtOrBefore,
   periodAt,
   type LoggedServer,
   type LogTimeline,
 } from '../timeline.ts';
+import {
+  costsQuorum,
+  isEarlier,
+  limitSettings,
+  listDropouts,
+  LOSS_REPORT_RULE_IDS,
+  type DiagnosedLogs,
+  type Dropout,
+} from './dropouts.ts';
 import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';
-import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
-import { downEvidence, ELECTION_START_MS, findDownServers } from './stops.ts';
+import {
+  freezeText,
+  inTimeOrder,
+  roughDurationText,
+  stopAdvice,
+  toQuote,
+  type Evidence,
+  type Finding,
+} from './finding.ts';
+import { downEvidence, ELECTION_START_MS } from './stops.ts';
 
 interface LeaderLoss {
   readonly leader: LoggedServer;
@@ -26,9 +44,10 @@ interface LeaderLoss {
   readonly takeover: LogEvent | undefined;
   /** When the logs next show a leader, even if its own log is missing; Infinity if they don't. */
   readonly untilMs: number;
+  /** The other servers that were out by then, without those that report the loss. */
+  readonly dropouts: readonly Dropout[];
 }
 
-const LOSS_REPORT_RULE_IDS = ['leader-silent', 'leader-closed', 'leader-reset'];
 const CONSEQUENCE_RULE_IDS = [
   ...LOSS_REPORT_RULE_IDS,
   'quorum-lost',
@@ -36,6 +55,7 @@ const CONSEQUENCE_RULE_IDS = [
   'follower-silent',
   'election-link-lost',
   'leader-port-unreachable',
+  'leader-port-timeout',
   'forwarding-failed',
   'client-closed',
 ];
@@ -58,10 +78,13 @@ export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
   /** When the logs next show a leader, or this server's restart; Infinity if they don't. */
   readonly untilMs: number;
   readonly finding: Finding;
+  /** The servers that were out before, if that's why no election could replace the leader. */
+  readonly earlier: readonly Dropout[];
 }
 
 /** Returns the losses for which the logs show what happened to the leader, in order. */
-export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
+export function findLeaderLosses(logs: DiagnosedLogs): DiagnosedLoss[] {
+  const { timeline } = logs;
   const { servers } = timeline;
   const events = timeline.events.filter(isAboutServers);
   const losses: DiagnosedLoss[] = [];
@@ -75,21 +98,25 @@ export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
     const witness = servers.find(({ name }) => name === event.server);
     if (leader === undefined || witness === undefined) continue;
 
-    const loss = describeLoss(leader, event.atMs, events.slice(i, i + EVENTS_AFTER));
+    const loss = describeLoss(leader, event.atMs, events.slice(i, i + EVENTS_AFTER), logs);
     const finding =
       stoppedLeaderFinding(loss, timeline) ??
       pausedLeaderFinding(loss, timeline) ??
+      silentLeaderFinding(loss, timeline) ??
       partitionedLeaderFinding(loss, timeline);
     if (finding === null) continue;
 
     const onset = onsetOf(loss, finding, syncLimitMs(limitSettings(leader, servers)));
+    const missing = listMissingVoters(loss, timeline);
+    const alongside = missing.filter((each) => !isEarlier(each, loss.atMs));
     losses.push({
       leader,
       witness,
       ...onset,
       atMs: loss.atMs,
       untilMs: loss.untilMs,
-      finding: withLostQuorum(finding, loss, timeline),
+      finding: withDropoutsAlongside(finding, leader, alongside),
+      earlier: missing.filter((each) => isEarlier(each, loss.atMs)),
     });
 
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.untilMs < Infinity ? loss.untilMs : 0);
@@ -111,7 +138,7 @@ function onsetOf(
   return isRecent ? { sinceMs: silence.fromMs, began: 'later' } : { sinceMs: atMs, began: 'earlier' };
 }
 
-function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEvent[]): LeaderLoss {
+function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEvent[], logs: DiagnosedLogs): LeaderLoss {
   const near = between(after, (event) => event.atMs, atMs, atMs + SAME_LOSS_WINDOW_MS).filter(
     ({ match, server }) => server !== leader.name && LOSS_REPORT_RULE_IDS.includes(match?.rule.id ?? ''),
   );
@@ -123,40 +150,37 @@ function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEve
   const takeover = between(after, (event) => event.atMs, backMs, backMs + SAME_LOSS_WINDOW_MS).find(
     ({ pattern }) => pattern?.shows === 'established',
   );
-  return { leader, atMs, reports, after, takeover, untilMs: takeover?.atMs ?? backMs };
+
+  const dropouts = listDropouts(leader, atMs, logs).filter(
+    ({ name }) => !reports.some(({ server }) => server === name),
+  );
+  return { leader, atMs, reports, after, takeover, untilMs: takeover?.atMs ?? backMs, dropouts };
 }
 
-/** Adds the other servers that were down, if that's why no election could replace the leader. */
-function withLostQuorum(finding: Finding, { leader, atMs, untilMs }: LeaderLoss, timeline: LogTimeline): Finding {
-  const down = untilMs - atMs > ELECTION_START_MS ? findDownServers(leader, atMs, timeline) : [];
-  if (down.length === 0 || down.length + 1 < timeline.members.length / 2) return finding;
+/** Returns the other servers that were out, if that's why no election could replace the leader. */
+function listMissingVoters({ atMs, untilMs, dropouts }: LeaderLoss, timeline: LogTimeline): readonly Dropout[] {
+  const missing = dropouts.filter((each) => each.kind === 'stopped' || isEarlier(each, atMs));
+  return untilMs - atMs > ELECTION_START_MS && costsQuorum(missing.length + 1, timeline) ? missing : [];
+}
 
-  const wasMissed = (name: string): boolean =>
-    timeline.servers.some(({ facts }) => {
-      const latest = between(facts, (fact) => fact.atMs, -Infinity, atMs - ELECTION_START_MS).findLast(
-        ({ about, shows }) => about === name && shows !== 'dismisses',
-      );
-      return latest?.shows === 'loses';
-    });
+/** Adds the servers that went down together with the leader. */
+function withDropoutsAlongside(finding: Finding, leader: LoggedServer, down: readonly Dropout[]): Finding {
+  if (down.length === 0) return finding;
 
-  const names = joinWithAnd(down.map(({ name }) => name));
-  const state = down.every(({ name }) => wasMissed(name)) ? 'already down' : 'down too';
+  const names = down.map(({ name }) => name);
+  const subject = `${joinWithAnd(names)} ${down.length === 1 ? 'was' : 'were'}`;
   return {
     ...finding,
-    title: `${finding.title}, and ${names} ${down.length === 1 ? 'was' : 'were'} ${state}`,
-    summary: `Without ${joinWithAnd([leader.name, ...down.map(({ name }) => name)])}, there was no quorum. ${finding.summary}`,
+    title: `${finding.title}, and ${subject} down too`,
+    summary: `Without ${joinWithAnd([leader.name, ...names])}, there was no quorum. ${finding.summary}`,
     evidence: inTimeOrder([...finding.evidence, ...down.flatMap(({ evidence }) => evidence)]),
-    steps: [
-      ...finding.steps,
-      `Find out why ${names} ${down.length === 1 ? 'was' : 'were'} down, and alert on each server that leaves the quorum.`,
-    ],
+    steps: [...finding.steps, `Find out why ${subject} down, and alert on each server that leaves the quorum.`],
   };
 }
 
-/** The settings of the first server whose log gives its sync limit. */
-export function limitSettings(preferred: LoggedServer, servers: readonly LoggedServer[]): ReadonlyMap<string, number> {
-  const all = [preferred, ...servers].flatMap(({ sources }) => sources.map((source) => source.settings));
-  return all.find((each) => syncLimitMs(each) !== null) ?? new Map();
+/** Whether too few followers were left for the leader to go on. */
+function hasLostQuorum({ reports, dropouts }: LeaderLoss, timeline: LogTimeline): boolean {
+  return costsQuorum(reports.length + dropouts.length, timeline);
 }
 
 /** Busy clients would otherwise push the evidence out of the events that are examined. */
@@ -186,12 +210,14 @@ function onlyPossibleLeader(
   return servers.find((each) => each.name === candidates[0] && periodAt(each, atMs) === undefined);
 }
 
-function takeoverEvidence({ takeover, atMs }: LeaderLoss): Evidence[] {
+function takeoverEvidence({ leader, takeover, atMs }: LeaderLoss): Evidence[] {
   if (takeover === undefined) return [];
+
+  const action = takeover.server === leader.name ? 'leads again' : 'takes over';
   return [
     {
       server: takeover.server,
-      text: `${takeover.server} takes over ${roughDurationText(takeover.atMs - atMs)} later.`,
+      text: `${takeover.server} ${action} ${roughDurationText(takeover.atMs - atMs)} later.`,
       quotes: [toQuote(takeover)],
     },
   ];
@@ -207,11 +233,13 @@ function reportEvidence({ reports }: LeaderLoss, what: string): Evidence {
 }
 
 function commonFindingFields(loss: LeaderLoss, summary: string) {
-  const { takeover, atMs, untilMs } = loss;
+  const { leader, takeover, atMs, untilMs } = loss;
+  const successor =
+    takeover?.server === leader.name ? 'It was elected again' : `${takeover?.server ?? 'Another server'} took over`;
   const outcome =
     untilMs === Infinity
       ? 'These logs show no new leader afterward.'
-      : `${takeover?.server ?? 'Another server'} took over ${roughDurationText(untilMs - atMs)} later.`;
+      : `${successor} ${roughDurationText(untilMs - atMs)} later.`;
   return {
     weight: 'likely',
     summary: `${summary} ${outcome}`,
@@ -263,23 +291,19 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
   const stepsDown = after.find(
     ({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'),
   );
-  if (
-    stepsDown === undefined ||
-    stepsDown.atMs > silence.after.atMs + (limitMs ?? DEFAULT_TIMEOUT_MS) ||
-    loss.untilMs > silence.after.atMs
-  ) {
-    return null;
-  }
+  const hadNoQuorum = loss.untilMs <= silence.after.atMs || hasLostQuorum(loss, timeline);
+  if (!hadNoQuorum || stepsDown === undefined) return null;
+  if (stepsDown.atMs > silence.after.atMs + (limitMs ?? DEFAULT_TIMEOUT_MS)) return null;
 
   const fromMs = silence.before.atMs;
   const toMs = silence.after.atMs;
-  const seconds = Math.floor((toMs - Math.max(fromMs, atMs - (limitMs ?? 0))) / 1000);
+  const frozenMs = toMs - Math.max(fromMs, atMs - (limitMs ?? 0));
   const limits = `Review the failover timeout. Followers give up after ${roughDurationText(limitMs ?? 0)} (tickTime=${settings.get('tickTime')}, syncLimit=${settings.get('syncLimit')}).`;
   return {
     ...commonFindingFields(loss, 'Its followers timed out and started an election.'),
     explains: [...CONSEQUENCE_RULE_IDS, ...(sessionsExpiredOnWaking(after, name, toMs) ? ['session-timed-out'] : [])],
     id: 'leader-frozen',
-    title: `The leader, ${name}, froze for at least ${seconds < 120 ? `${seconds} seconds` : roughDurationText(seconds * 1000)}`,
+    title: `The leader, ${name}, ${freezeText(frozenMs)}`,
     evidence: [
       {
         server: name,
@@ -287,8 +311,10 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
         quotes: [silence.before, silence.after],
       },
       reportEvidence({ ...loss, reports: timeouts }, 'a timeout while reading from it'),
-      ...takeoverEvidence(loss),
-      { server: name, text: `${name} resumes and steps down.`, quotes: [toQuote(stepsDown)] },
+      ...inTimeOrder([
+        ...takeoverEvidence(loss),
+        { server: name, text: `${name} resumes and steps down.`, quotes: [toQuote(stepsDown)] },
+      ]),
     ],
     steps: [
       `Find out why ${name} froze. Check its GC log, swap activity, and VM pauses from ${formatLogSecond(fromMs, timeline)} to ${formatLogSecond(toMs, timeline)}.`,
@@ -296,6 +322,31 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
     ],
     scenario: 'failures/deposed-leader',
     silence: { server: name, fromMs, toMs },
+  };
+}
+
+/** The leader's log ends before its followers time out, so it can't tell a pause from a dead machine or an old copy. */
+function silentLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
+  const { leader, atMs, reports, takeover } = loss;
+  const { name, lastMs, sources, aheadMs } = leader;
+  const last = sources.at(-1)?.last;
+  const timeouts = reports.filter(({ match }) => match?.rule.id === 'leader-silent');
+  if (last === undefined || lastMs >= atMs || timeouts.length === 0) return null;
+  if (takeover === undefined && !hasLostQuorum(loss, timeline)) return null;
+
+  return {
+    ...commonFindingFields(loss, "Its followers timed out, and its log ends before that, so it doesn't show why."),
+    id: 'leader-unresponsive',
+    title: `The leader, ${name}, stopped responding`,
+    evidence: [
+      { server: name, text: `${name}'s log ends.`, quotes: [correctClockSkew(last, aheadMs)] },
+      reportEvidence({ ...loss, reports: timeouts }, 'a timeout while reading from it'),
+      ...takeoverEvidence(loss),
+    ],
+    steps: [
+      `Check whether ${name} and its machine are running. If they are, add ${name}'s log from ${formatLogSecond(atMs, timeline)} on, which would tell a pause from a network failure.`,
+    ],
+    scenario: 'failures/deposed-leader',
   };
 }
 

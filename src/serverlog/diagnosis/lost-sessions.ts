@@ -1,17 +1,21 @@
-/** Explains sessions that running clients lost. */
+/** Explains sessions that several clients lost at once. */
 
 import { pluralize } from '../../base/english.ts';
 import { hostOf, isLoopback, type LoggedFact } from '../facts.ts';
 import { between, findEntry, formatLogSecond, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { CLOSING_MS } from './departures.ts';
 import type { Fault } from './episodes.ts';
-import { expiriesOf, type Expiries, type Expiry } from './expiries.ts';
+import { excuseExpiries, expiriesOf, type Expiries, type Expiry } from './expiries.ts';
 import { roughDurationText, toQuote, type Evidence, type Finding } from './finding.ts';
 import { ADD_LOGS_ADVICE, lacksLogs } from './rule-findings.ts';
 
-/** An expiry whose client came back. */
-interface LostSession extends Expiry {
-  readonly comeback: LoggedFact;
+interface ReportedExpiry extends Expiry {
   readonly fault: Fault;
+}
+
+/** An expiry whose client came back. */
+interface LostSession extends ReportedExpiry {
+  readonly comeback: LoggedFact;
 }
 
 /** What the lost sessions share. */
@@ -26,9 +30,23 @@ const RECONNECT_MS = 2000;
 
 const PATH_ADVICE = 'Check every proxy, load balancer, and firewall between the clients and ZooKeeper.';
 
-/** Returns a finding that names what the sessions share, if several expired together and their clients came back. */
+/** Returns a finding if several sessions expired together, and their clients came back or had vanished at once. */
 export function findSharedExpiry(faults: readonly Fault[], expiries: Expiries, timeline: LogTimeline): Finding[] {
-  const lost = largestCluster(listLostSessions(faults, expiries));
+  const reported = listReportedExpiries(faults, expiries);
+  const withReturns = explainLostSessions(reported, timeline);
+  if (withReturns.length > 0) return withReturns;
+
+  // An expiry that certainly had a client says more.
+  const mayAllHaveExited = faults.every((fault) => excuseExpiries(fault, expiries) !== null);
+  return mayAllHaveExited ? explainDroppedSessions(reported, timeline) : [];
+}
+
+/** Names what the sessions share, if their clients came back. */
+function explainLostSessions(reported: readonly ReportedExpiry[], timeline: LogTimeline): Finding[] {
+  const returned = reported.flatMap(({ comeback, ...expiry }) =>
+    comeback === undefined ? [] : { ...expiry, comeback },
+  );
+  const lost = largestCluster(returned, ({ fact }) => fact.atMs, TOGETHER_MS);
   const [first, second] = lost;
   if (first === undefined || second === undefined) return [];
 
@@ -45,6 +63,35 @@ export function findSharedExpiry(faults: readonly Fault[], expiries: Expiries, t
       scenario: 'basics/session-expiry',
       bug: null,
       count: lost.length,
+      atMs: first.fact.atMs,
+      isOver: true,
+      explains: ['session-timed-out', 'client-closed'],
+    },
+  ];
+}
+
+/** Curator, and ZooKeeper's Java client since 3.9.3, give a session up themselves, so no server sees them come back. */
+function explainDroppedSessions(reported: readonly ReportedExpiry[], timeline: LogTimeline): Finding[] {
+  const closed = reported.flatMap((expiry) =>
+    expiry.lastSign?.shows === 'drops' ? { ...expiry, dropMs: expiry.lastSign.atMs } : [],
+  );
+  const closedTogether = largestCluster(closed, ({ dropMs }) => dropMs, CLOSING_MS);
+  const dropped = largestCluster(closedTogether, ({ fact }) => fact.atMs, TOGETHER_MS);
+  const [first, second] = dropped;
+  if (first === undefined || second === undefined) return [];
+
+  return [
+    {
+      id: 'sessions-dropped-together',
+      weight: 'symptom',
+      title: `${dropped.length} sessions lost their connections and expired together`,
+      summary:
+        "These logs can't tell clients that exited from clients that were cut off, because a client may give up its session and open a new one.",
+      evidence: listEvidence(dropped, first.fault.server, timeline),
+      steps: ["Add a client's log. It shows whether the client kept running.", PATH_ADVICE],
+      scenario: 'basics/session-expiry',
+      bug: null,
+      count: dropped.length,
       atMs: first.fact.atMs,
       isOver: true,
       explains: ['session-timed-out', 'client-closed'],
@@ -79,23 +126,22 @@ export function findUnexplainedRejections(expiries: Expiries, timeline: LogTimel
   });
 }
 
-/** Returns them in the order of their expiries. */
-function listLostSessions(faults: readonly Fault[], expiries: Expiries): LostSession[] {
-  const lost = new Map<string, LostSession>();
+function listReportedExpiries(faults: readonly Fault[], expiries: Expiries): ReportedExpiry[] {
+  const reported = new Map<string, ReportedExpiry>();
 
   // Merged entries also report the other expiries of the same millisecond.
   for (const fault of faults) {
-    for (const { fact, lastSign, comeback } of expiriesOf(fault, expiries)) {
-      if (comeback !== undefined) lost.set(fact.about, { fact, lastSign, comeback, fault });
-    }
+    for (const expiry of expiriesOf(fault, expiries)) reported.set(expiry.fact.about, { ...expiry, fault });
   }
-  return [...lost.values()].sort((a, b) => a.fact.atMs - b.fact.atMs);
+  return [...reported.values()];
 }
 
-function largestCluster(lost: readonly LostSession[]): LostSession[] {
-  let largest: LostSession[] = [];
-  for (const fromMs of new Set(lost.map(({ fact }) => fact.atMs))) {
-    const cluster = between(lost, ({ fact }) => fact.atMs, fromMs, fromMs + TOGETHER_MS);
+/** Returns the most items whose times lie within one window, in the order of those times. */
+function largestCluster<T>(items: readonly T[], timeOf: (item: T) => number, windowMs: number): T[] {
+  const sorted = items.toSorted((a, b) => timeOf(a) - timeOf(b));
+  let largest: T[] = [];
+  for (const fromMs of new Set(sorted.map(timeOf))) {
+    const cluster = between(sorted, timeOf, fromMs, fromMs + windowMs);
     if (cluster.length > largest.length) largest = cluster;
   }
   return largest;
@@ -149,10 +195,10 @@ function commonHost(lost: readonly LostSession[]): string | null {
   return hosts.size === 1 ? host : null;
 }
 
-function listEvidence(lost: readonly LostSession[], { name }: LoggedServer, timeline: LogTimeline): Evidence[] {
+function listEvidence(lost: readonly Expiry[], { name }: LoggedServer, timeline: LogTimeline): Evidence[] {
   const drops = lost.flatMap(({ lastSign }) => (lastSign?.shows === 'drops' ? [lastSign] : []));
   const expiries = lost.map(({ fact }) => fact);
-  const comebacks = lost.map(({ comeback }) => comeback);
+  const comebacks = lost.flatMap(({ comeback }) => comeback ?? []);
   const stages: [what: string, facts: LoggedFact[]][] = [
     [`The connections of ${pluralize(drops.length, 'client')} close`, drops],
     [`${lost.length} sessions expire`, expiries],

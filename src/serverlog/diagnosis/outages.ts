@@ -9,10 +9,11 @@ import { between, firstAfter, periodAt, serversEndMs, type LoggedServer, type Lo
 import { findLeaderTerms } from '../two-leaders.ts';
 import { keepsServerDown, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN, findDepartures, isSeenAfter } from './departures.ts';
+import { limitSettings, type DiagnosedLogs } from './dropouts.ts';
 import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
-import { findLeaderLosses, limitSettings, type DiagnosedLoss, type Onset } from './leader-loss.ts';
-import { findLostMajority, isTimeout, refusedUntilMs, timeoutsAround } from './majority.ts';
+import { findLeaderLosses, type DiagnosedLoss, type Onset } from './leader-loss.ts';
+import { findLostMajority, isTimeout, refusedUntilMs, timeoutsAround, type LostMajority } from './majority.ts';
 import { ELECTION_START_MS, EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
 
 export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
@@ -44,7 +45,7 @@ export interface Sign extends Outage {
   readonly loss?: DiagnosedLoss;
   readonly restart?: DiagnosedRestart;
   readonly departure?: Finding;
-  readonly majority?: Finding;
+  readonly majority?: LostMajority;
   /** When a server that was frozen can tell its side of the story. */
   readonly resumesMs?: number | undefined;
 }
@@ -66,12 +67,13 @@ export function lengthBound({ end, began }: Outage): (typeof LENGTH_BOUNDS)[numb
 }
 
 /** Returns the signs in the order in which they begin. Several may show the same outage. */
-export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Sign[] {
+export function findOutages(logs: DiagnosedLogs): Sign[] {
+  const { timeline, faults } = logs;
   const { servers } = timeline;
   const endMs = serversEndMs(servers);
   const rejoins = new Map(servers.map((server) => [server, rejoinTimes(server)]));
-  const losses = findLeaderLosses(timeline);
-  const gaps = leaderGaps(timeline, losses, faults, rejoins);
+  const losses = findLeaderLosses(logs);
+  const gaps = leaderGaps(logs, losses, rejoins);
 
   const departures = findDepartures(timeline, faults).map(({ name, finding }): Sign => ({
     kind: 'server',
@@ -99,7 +101,14 @@ export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Si
   const reported = faults.flatMap((fault) =>
     fault.match.rule.ends === 'following' ? [partingSign(fault, servers, rejoins, arrivals)] : faultSigns(fault, endMs),
   );
-  const signs = [...gaps, ...departures, ...oldLeaders, ...restarts, ...reported].sort((a, b) => a.fromMs - b.fromMs);
+  const signs = [
+    ...gaps,
+    ...departures,
+    ...oldLeaders,
+    ...restarts,
+    ...reported,
+    ...unexplainedPartings(timeline, rejoins),
+  ].sort((a, b) => a.fromMs - b.fromMs);
 
   // A server that was frozen notices its outage only afterward, so it takes the other logs to show when that began.
   return hasQuorumOfLogs(timeline) ? signs : signs.map((sign) => ({ ...sign, began: sign.began ?? 'unknown' }));
@@ -148,15 +157,11 @@ function extent(fromMs: number, recoveredMs: number, openUntilMs: number | null)
 }
 
 /**
- * The times without a leader. One begins when the leader steps down, or when a majority is down or goes looking for
- * another.
+ * The times in which the ensemble served nobody. One begins when the leader stops working, or when the server drops out
+ * without which it has no quorum. A leader that hasn't noticed either doesn't count as serving.
  */
-function leaderGaps(
-  timeline: LogTimeline,
-  losses: readonly DiagnosedLoss[],
-  faults: readonly Fault[],
-  rejoins: TimesByServer,
-): Sign[] {
+function leaderGaps(logs: DiagnosedLogs, losses: readonly DiagnosedLoss[], rejoins: TimesByServer): Sign[] {
+  const { timeline, faults } = logs;
   const { servers, members } = timeline;
   const quorum = quorumSize(timeline);
   const terms = servers.flatMap(findLeaderTerms).sort((a, b) => a.fromMs - b.fromMs);
@@ -179,7 +184,11 @@ function leaderGaps(
       const isDeposed = between(terms, ({ fromMs }) => fromMs, leadsSinceMs, firstMs).some(
         ({ name }) => name !== server.name,
       );
-      return isDeposed ? { ...ownOutage(server, firstMs, rejoins), fault } : { ...gapAt(firstMs, server), fault };
+      const majority = findLostMajority(server, firstMs, logs, fault);
+      if (isDeposed) return { ...ownOutage(server, firstMs, rejoins), fault, ...(majority !== null && { majority }) };
+
+      const gap = { ...gapAt(firstMs, server), fault };
+      return majority === null ? gap : fromLostMajority(gap, majority);
     });
 
   const starts = new Map(servers.map((server) => [server, electionTimes(server, rejoins)]));
@@ -204,16 +213,14 @@ function leaderGaps(
   };
 
   const electionGaps = (server: LoggedServer, atMs: number): Sign[] => {
-    const near = between(faults, ({ quote }) => quote.atMs, atMs - ELECTION_START_MS, atMs + ELECTION_START_MS);
-    const timedOut = timeoutsAround(server, atMs, near).length > 0;
+    const timedOut = timeoutsAround(server, atMs, faults).length > 0;
     const began = timedOut ? 'earlier' : undefined;
     const gap = logsInfo(server) ? gapAt(atMs, server) : unmeasuredGapAt(atMs, server);
     if (servers.filter((each) => isLooking(each, atMs)).length >= quorum) return [{ ...gap, began }];
 
     // If the election ends at once, the servers that were down weren't a majority, and the logs just don't mention the
     // rest.
-    const majority =
-      timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(timeline, server, atMs, near) : null;
+    const majority = timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(server, atMs, logs) : null;
     return majority === null ? [] : [{ ...gap, began, majority }];
   };
 
@@ -225,6 +232,24 @@ function leaderGaps(
   });
 
   return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** Moves the start of a gap back to when the quorum stopped working. */
+function fromLostMajority(gap: Sign, majority: LostMajority): Sign {
+  const { sinceMs, began } = majority;
+  return { ...gap, fromMs: Math.min(gap.fromMs, sinceMs), began, majority };
+}
+
+/** A follower that loses its leader is out of the quorum, even if the log lacks the exception that says why. */
+function unexplainedPartings({ servers, events }: LogTimeline, rejoins: TimesByServer): Sign[] {
+  return servers.flatMap((server) => {
+    const losses = factsOf(server, ['loses']).filter(({ about }) => about === '');
+    const isUnexplained = ({ atMs }: LoggedFact): boolean =>
+      between(events, (event) => event.atMs, atMs, atMs).some(
+        (event) => event.server === server.name && event.pattern?.shows === 'loses' && event.match === null,
+      );
+    return losses.filter(isUnexplained).map(({ atMs }) => ownOutage(server, atMs, rejoins));
+  });
 }
 
 /** When the server gave up a role in which it had worked. */
@@ -287,6 +312,8 @@ function faultSigns(fault: Fault, endMs: number): Sign[] {
   if (rule.losesData === true) return [{ kind: 'data', server: server.subject, ...instant, fault }];
   if (rule.ends === 'session') return [{ kind: 'session', server: server.subject, ...instant, fault }];
   if (rule.weight === 'symptom' || rule.weight === 'harmless' || !takesServerOut(fault)) return [];
+
+  if (rule.followsWait === true) return [{ kind: 'server', server: server.subject, ...instant, fault }];
 
   // A refusal at startup is kept only because the same problem came back soon afterward.
   if (rule.canPass === true && recoveryMs(fault) - firstMs < ABSENCE_MS_MIN) return [];

@@ -55,7 +55,8 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[], timeline
   const count = rule.weight === 'harmless' ? repeats : all.reduce((sum, seen) => sum + seen.count, 0);
   const needsLogs = lacksLogs(timeline) && (rule.ends === 'following' || rule.ends === 'quorum');
   const steps = [...(needsLogs ? [ADD_LOGS_ADVICE] : []), ...(rule.steps ?? []).map((step) => text(step))];
-  const advice = hasPassed(first) ? adviceAfterward(first, steps, timeline) : { summary: text(rule.why ?? ''), steps };
+  const hasKnownSpan = hasPassed(first) && rule.followsWait !== true;
+  const advice = hasKnownSpan ? adviceAfterward(first, steps, timeline) : { summary: text(rule.why ?? ''), steps };
 
   return [
     {

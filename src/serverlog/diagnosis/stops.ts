@@ -65,18 +65,6 @@ function diagnoseRestart(restart: Restart, timeline: LogTimeline): DiagnosedRest
   return { ...restart, finding };
 }
 
-/** Returns the server's peers that the logs show to be down at this time. */
-export function findDownServers(
-  server: LoggedServer,
-  atMs: number,
-  timeline: LogTimeline,
-): { name: string; evidence: Evidence[] }[] {
-  return timeline.members.flatMap((name) => {
-    const evidence = name === server.name ? null : downEvidence(name, atMs, timeline);
-    return evidence === null ? [] : [{ name, evidence }];
-  });
-}
-
 /** Returns the entries that show that the server wasn't running at this time, or null if the logs don't show that. */
 export function downEvidence(name: string, atMs: number, { servers, events }: LogTimeline): Evidence[] | null {
   const near = between(events, (event) => event.atMs, atMs - ELECTION_START_MS, atMs + ELECTION_START_MS);

@@ -70,6 +70,8 @@ export interface LogRule {
   readonly isInfo?: boolean;
   /** Whether a later connection, or a later quorum, shows that the problem was only temporary. */
   readonly canPass?: boolean;
+  /** Whether it's logged after a wait of unknown length, so that a quick recovery doesn't make it brief. */
+  readonly followsWait?: boolean;
   /** Rules whose entries, in the same log and at about the same time, only repeat this problem or follow from it. */
   readonly explains?: readonly string[];
   /**

@@ -52,7 +52,7 @@ test('logs lists the other incidents after the worst, as text and as JSON', asyn
   const stdin = sixIncidents();
   const { out } = await zablab(['logs', '-'], { stdin });
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /worst of 7 incidents\. At 10:05:31, .* for 49\.4 s\..* Other incidents - 10:10:23: /,
+    /worst of 7 incidents\. At 10:05:30, .* for 50\.2 s\..* Other incidents - 10:10:23: /,
   );
 
   const { incidents, rootCause, findings } = logsJson.parse(
@@ -62,7 +62,7 @@ test('logs lists the other incidents after the worst, as text and as JSON', asyn
     kind: 'leader',
     server: null,
     end: 'recovered',
-    durationMs: 49_362,
+    durationMs: 50_225,
     durationIs: 'exact',
   });
 

@@ -11,14 +11,14 @@ import { TextWithCommands, IncidentVerdict } from './Verdict.tsx';
 import './incident.css';
 
 export function IncidentPage(): ReactElement {
-  const { files, progress, read, problem } = useOpenedFiles();
+  const { files, isExample, progress, read, problem } = useOpenedFiles();
   useEffect(listenToPastes, []);
   const isEmpty =
     progress === null &&
     (read === null || (read.incident === null && read.directories === null && read.configs.length === 0));
   return (
     <div className="incident">
-      <FileBar files={files} read={read} />
+      <FileBar files={files} isExample={isExample} read={read} />
       <div className="site-page">
         {progress !== null && (
           <div className="incident-welcome">
@@ -51,12 +51,15 @@ const CHIPS_MAX = 6;
 
 function FileBar({
   files,
+  isExample,
   read,
 }: {
   readonly files: readonly DroppedFile[];
+  readonly isExample: boolean;
   readonly read: DroppedFilesResult | null;
 }): ReactElement {
-  const topOf = ({ path }: DroppedFile): string => path.split('/')[0] ?? path;
+  const topOf = ({ path }: DroppedFile): string =>
+    isExample ? INCIDENT_TEXT.exampleFiles : (path.split('/')[0] ?? path);
   const names = [...new Set(files.map(topOf))];
   const incident = read?.incident ?? null;
   return (
@@ -75,7 +78,7 @@ function FileBar({
       {names.length > CHIPS_MAX && <Chip>{moreFilesText(names.length - CHIPS_MAX)}</Chip>}
       {names.length > 0 && (
         <Button variant="plain" icon="plus" onPress={() => pickFiles(false)}>
-          {INCIDENT_TEXT.add}
+          {isExample ? INCIDENT_TEXT.openOwn : INCIDENT_TEXT.add}
         </Button>
       )}
       <span className="incident-private muted">{INCIDENT_TEXT.private}</span>

@@ -6,22 +6,30 @@ import type { DroppedFile, LogExcerpt, DroppedFilesResult } from '../../worker/j
 
 interface OpenedFilesState {
   readonly files: readonly DroppedFile[];
+  /** Whether the files are the example's, which the user's own replace. */
+  readonly isExample: boolean;
   /** Share of the bytes read so far; null while nothing is being read. */
   readonly progress: number | null;
   readonly read: DroppedFilesResult | null;
   readonly problem: string;
 }
 
-const filesStore = createStore<OpenedFilesState>({ files: [], progress: null, read: null, problem: '' });
+const filesStore = createStore<OpenedFilesState>({
+  files: [],
+  isExample: false,
+  progress: null,
+  read: null,
+  problem: '',
+});
 export const useOpenedFiles = filesStore.use;
 
 let worker: JobClient | null = null;
 
 /** Replaces the open files. */
-export async function openFiles(files: readonly DroppedFile[]): Promise<void> {
+export async function openFiles(files: readonly DroppedFile[], isExample = false): Promise<void> {
   worker?.end();
   showPage('incident');
-  filesStore.set({ files, progress: files.length === 0 ? null : 0, read: null, problem: '' });
+  filesStore.set({ files, isExample, progress: files.length === 0 ? null : 0, read: null, problem: '' });
   if (files.length === 0) return;
 
   const mine = startJobClient();
@@ -40,11 +48,14 @@ export async function openFiles(files: readonly DroppedFile[]): Promise<void> {
 
 /** Servers often all call their log zookeeper.log, so a different file with the same name gets a number. */
 export function addFiles(added: readonly DroppedFile[]): Promise<void> {
-  const files = [...filesStore.get().files];
+  const opened = filesStore.get();
+  const files = opened.isExample ? [] : [...opened.files];
   for (const { path, file } of added) {
-    const oracles = files.filter((each) => each.file.name === file.name && each.path.startsWith(path));
-    if (oracles.some((each) => each.file.size === file.size && each.file.lastModified === file.lastModified)) continue;
-    files.push({ path: oracles.length === 0 ? path : `${path} (${oracles.length + 1})`, file });
+    const namesakes = files.filter((each) => each.file.name === file.name && each.path.startsWith(path));
+    if (namesakes.some((each) => each.file.size === file.size && each.file.lastModified === file.lastModified)) {
+      continue;
+    }
+    files.push({ path: namesakes.length === 0 ? path : `${path} (${namesakes.length + 1})`, file });
   }
   return openFiles(files);
 }
@@ -58,7 +69,7 @@ export async function readExcerpt(path: string, line: number): Promise<LogExcerp
 
 export async function openSampleLogs(): Promise<void> {
   const { sampleLogs } = await import('./sample-logs.ts');
-  await openFiles(sampleLogs());
+  await openFiles(sampleLogs(), true);
 }
 
 /** Opens the browser's dialog for files, or for a directory with its contents. */
