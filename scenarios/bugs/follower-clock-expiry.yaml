@@ -4,6 +4,7 @@ about: >
   A client is paused. Its server, a follower, measures the silence with its own clock and expires the session. The fix is to let only the leader
   expire sessions.
 mutations: follower-clock-expiry
+timing: simple # with ticks out of phase, the leader often expires the session first
 clients:
   - name: alice
     servers: s1

@@ -4,6 +4,7 @@ about: >
   A server is killed three times while taking a snapshot. The purge task keeps the three newest snapshots, all incomplete, and deletes the last
   complete one along with its log. The damage shows only at the next start. The fix is to count only valid snapshots.
 mutations: ZOOKEEPER-3231
+timing: simple # the three kills must each leave an incomplete snapshot, which depends on the exact times
 ensemble:
   snapCount: 2
   purgeInterval: 1h

@@ -2,6 +2,7 @@
 name: The path of a write
 about: >
   What has to happen before an app can say "saved." A write is proposed, logged, committed, and applied, and each is a separate step.
+timing: simple
 clients: [{ name: alice, servers: s1 }]
 script:
   - until: all serving

@@ -2,6 +2,7 @@
 name: Why four is no better than three
 about: >
   Four servers need a quorum of three, so they tolerate only one failure, just like three servers. Every write also waits for an extra disk.
+timing: simple
 ensemble: { servers: 4 }
 clients: [{ name: alice, servers: s3, timeout: 30s }]
 script:

@@ -3,6 +3,7 @@ name: Who becomes the leader?
 about: >
   In a leader election, servers compare votes by epoch, then by last zxid, then by server ID. A series of crashes shows why that order
   matters. Introduces epochs and the phases of Zab.
+timing: simple
 ensemble: { servers: 3, tickTime: 200ms, maxSessionTimeout: 60s }
 clients: [{ name: carol, servers: s3, timeout: 40s }]
 script:

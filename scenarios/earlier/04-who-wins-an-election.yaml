@@ -2,6 +2,7 @@
 name: Who wins an election
 about: >
   Servers compare votes by epoch, then last zxid, then server ID. That ensures a new leader has every write that a quorum has logged.
+timing: simple
 clients: [{ name: alice, servers: s1, timeout: 40s }]
 script:
   - until: all serving

@@ -2,6 +2,7 @@
 name: Two leaders at once
 about: >
   A partition isolates the leader, and the others elect a new one. There are briefly two leaders, but only one can commit writes.
+timing: simple
 clients: [{ name: alice, servers: s3, timeout: 40s }, { name: bob, servers: 's1, s2', timeout: 40s }]
 script:
   - until: all serving

@@ -2,6 +2,7 @@
 name: Does an unfinished write survive?
 about: >
   The leader crashes mid-write, twice. The first write is lost, but the second survives because one follower had logged it.
+timing: simple
 clients: [{ name: alice, servers: s3, timeout: 40s }]
 script:
   - until: all serving

@@ -2,6 +2,7 @@
 name: Catching up
 about: >
   How a leader synchronizes a follower: by sending the missing writes (DIFF), truncating extra ones (TRUNC), or sending a snapshot (SNAP).
+timing: simple
 start: none
 clients: [{ name: alice, servers: s2, timeout: 40s }]
 script:

@@ -2,6 +2,7 @@
 name: An ack must mean it's on disk
 about: >
   Every server loses power at once, twice. No committed write is lost the first time, but one is when the disks lie about fsync.
+timing: simple
 clients: [{ name: alice, servers: s3 }]
 script:
   - until: all serving

@@ -3,6 +3,7 @@ name: My friend can already see it
 about: >
   Each server answers reads from its own copy, so reads are fast but can be stale. Covers what a client can still rely on, and what sync is
   for.
+timing: simple
 clients: [{ name: alice, servers: s2, timeout: 20s }, { name: bob, servers: s1, timeout: 20s }]
 script:
   - until: all serving

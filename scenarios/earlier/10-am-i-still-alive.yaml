@@ -2,6 +2,7 @@
 name: Is my session still alive?
 about: >
   A session belongs to the whole ensemble. A disconnected client can't tell whether its session is alive, and only the leader expires it.
+timing: simple
 clients: [{ name: alice, timeout: 12s }]
 script:
   - until: all serving

@@ -3,6 +3,7 @@ name: Ephemeral and sequential znodes
 about: >
   An ephemeral znode lasts exactly as long as the session that created it. A sequential znode gets the next number, and numbers aren't
   reused.
+timing: simple
 clients: [{ name: alice, timeout: 6s }, { name: bob, timeout: 6s }]
 script:
   - until: all serving

@@ -3,6 +3,7 @@ name: Locks and fencing
 about: >
   Build a lock from ephemeral sequential znodes and watches. Then see why a lock alone can't stop a client that was paused while holding it,
   and how fencing can.
+timing: simple
 ensemble: { servers: 3, tickTime: 500ms }
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s2, timeout: 3s, connectDelay: 20ms }, { name: carol, servers: s3 }]
 script:

@@ -3,6 +3,7 @@ name: A watch fires once
 about: >
   A watch fires once to say that a znode changed, but doesn't include the new value. A client can miss intermediate values, but not the
   latest one.
+timing: simple
 clients: [{ name: alice, servers: s1, timeout: 12s }, { name: bob, servers: s2 }]
 script:
   - until: all serving

@@ -3,6 +3,7 @@ name: Locks, herds, and long pauses
 about: >
   A lock is a queue of znodes in which each client watches the one ahead. A paused client can still write after losing the lock, unless you
   use fencing.
+timing: simple
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s2, timeout: 6s }, { name: carol, servers: s3 }]
 script:
   - until: all serving

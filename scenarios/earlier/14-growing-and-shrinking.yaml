@@ -3,6 +3,7 @@ name: Adding and removing servers
 about: >
   The list of voting servers is changed by a write called reconfig. A new server syncs before it gets a vote, and an old one gives up its
   vote before it's removed.
+timing: simple
 ensemble: { servers: 3, reconfigEnabled: true, skipACL: true }
 clients: [{ name: alice, servers: 's2, s3', timeout: 40s }]
 script:

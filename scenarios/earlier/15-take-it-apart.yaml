@@ -2,6 +2,7 @@
 name: Break it yourself
 about: >
   Four challenges to solve on your own. In the last one, the servers have a bug: they ack writes before they're on disk.
+timing: simple
 mutations: ack-before-fsync
 clients: [{ name: alice, servers: s3, timeout: 40s }]
 script:

@@ -3,6 +3,7 @@ name: Discovery and new epochs
 about: >
   Winning the election doesn't make a leader. Step through discovery, Zab's first phase, in which a quorum promises to ignore every earlier
   epoch. Introduces acceptedEpoch and currentEpoch.
+timing: simple
 ensemble: { servers: 3, tickTime: 500ms, maxSessionTimeout: 60s }
 clients: [{ name: alice, servers: s3, timeout: 40s }]
 script:

@@ -3,6 +3,7 @@ name: The best log wins an election
 about: >
   s3 has the highest ID, but it was down when Alice set /flag to green. We'll kill the leader, s2, and restart s3. Votes compare the logs before the IDs,
   so s1 wins, and Alice's write survives.
+timing: simple
 clients:
   - { name: alice, servers: s1 }
 script:

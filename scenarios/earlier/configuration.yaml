@@ -3,6 +3,7 @@ name: Live configuration
 about: >
   A database publishes its host and password in two znodes, and workers watch them. The update is atomic, but a worker's two reads aren't, so
   it has to compare their zxids.
+timing: simple
 options: { compareZxids: true }
 clients:
   - { name: worker, count: 3, run: worker, timeout: 6s, start: none }

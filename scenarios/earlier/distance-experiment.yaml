@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: What does distance between servers cost a write?
 about: A write takes one round trip from the leader to a quorum. A follower needs a second one to forward it and hear of the commit.
+timing: simple
 vary:
   delay: [1ms, 30ms, 80ms]
 seeds: 1..5

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: What do more servers cost?
 about: Table 1 of the ZooKeeper paper. Each server adds read capacity and slows down writes.
+timing: simple
 vary:
   servers: [3, 5, 7, 9, 13]
 show: [reads throughput, writes throughput]

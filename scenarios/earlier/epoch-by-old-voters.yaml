@@ -4,6 +4,7 @@ about: >
   s4 replaces s1, and every server crashes before the followers learn that this has committed. They elect s2 twice. s4 never gets through to it, but s1 is
   enough for s2 to save epochs 2 and 3. Later s3 and s4 commit a write in an epoch 2 of their own. s2 then wins with its higher saved epoch, and the write is lost.
   The fix is to wait until a quorum of the new voters has accepted the epoch too.
+timing: simple
 mutations: epoch-by-old-voters
 ensemble: { reconfigEnabled: true, skipACL: true }
 clients:

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: How long are writes down when the leader fails?
 about: A crash closes connections at once. A frozen leader is noticed only after syncLimit ticks.
+timing: simple
 vary:
   fault: [kill, pause, power-loss]
   tick: [2s, 500ms]

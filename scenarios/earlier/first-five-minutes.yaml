@@ -2,6 +2,7 @@
 name: The first five minutes
 about: >
   Introduces leaders, quorums, and epochs. Three servers elect a leader and commit a write, then lose two leaders in a row.
+timing: simple
 clients: [alice]
 script:
   - until: all serving

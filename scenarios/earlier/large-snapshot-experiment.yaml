@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Is initLimit long enough for this much data?
 about: The leader dies just as s1 is replaced. The next leader needs s1 for a quorum, and gives up after initLimit ticks.
+timing: simple
 vary:
   data: [500MB, 3GB]
   initLimit: [10, 20, 40]

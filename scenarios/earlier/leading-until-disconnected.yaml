@@ -3,6 +3,7 @@ name: Leading until Disconnected
 about: >
   The owner of the ephemeral znode /host is the host. Alice owns it, and will stop hosting as soon as she's disconnected. Her server, s1, is
   about to lose its link to the other servers. Nobody is paused, and all timeouts are the defaults.
+timing: simple
 ask: Can Bob become the host while Alice is still connected?
 answer: Yes. Her server answers her heartbeats, but it's the leader that expires her session.
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s2 }]

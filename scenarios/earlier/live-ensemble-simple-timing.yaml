@@ -3,6 +3,7 @@ name: Live ensemble
 about: >
   Three servers and two clients that each write once a second. The workbench opens with this scenario and keeps it running, so you can break
   something and see what it costs.
+timing: simple
 ensemble:
   servers: 3
 clients:

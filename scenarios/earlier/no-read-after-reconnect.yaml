@@ -3,6 +3,7 @@ name: Not reading again after a reconnect
 about: >
   Bob caches the soup, and relies on a persistent watch to tell him about changes. Carol changes it while he's disconnected, and no event
   ever comes.
+timing: simple
 clients: [{ name: carol, servers: s3 }, { name: bob, servers: s1 }]
 script:
   - until: all serving

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: How much does a noisy tenant slow down the others?
 about: Large writes fill the leader's network link, and every other write waits behind them.
+timing: simple
 vary:
   size: [1KB, 100KB, 900KB]
 seeds: 1..3

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Do observers slow down writes?
 about: Observers take some clients off the leader and don't vote, but the leader sends every transaction to each of them.
+timing: simple
 vary:
   observers: [0, 2, 6]
 show: [writes throughput, writes p50]

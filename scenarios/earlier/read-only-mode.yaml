@@ -4,6 +4,7 @@ about: >
   With readonlymode.enabled, a server that finds no leader for two seconds serves reads to clients that set canBeReadOnly. Writes fail with
   NOTREADONLY, and no other server knows about the session. The client keeps trying the other servers, and as soon as one accepts writes, it moves
   there with a new session.
+timing: simple
 ensemble:
   readOnlyModeEnabled: true
 clients:

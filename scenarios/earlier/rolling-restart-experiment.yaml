@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Does the order of a rolling restart matter?
 about: Ties in an election go to the highest ID, so one order can hit the leader several times.
+timing: simple
 vary:
   order: ["s1, s2, s3, s4, s5", "s5, s4, s3, s2, s1"]
 seeds: 1..20

@@ -3,6 +3,7 @@ name: Service registry
 about: >
   Providers register under /services with ephemeral znodes, and a caller watches the list. A provider that restarts quickly finds its old
   znode, and vanishes with it unless it checks the owner.
+timing: simple
 options: { checkOwner: true }
 clients:
   - { name: caller, run: caller, timeout: 6s, start: none }

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Which session timeout survives a long pause?
 about: A client that freezes, as in a garbage collection, sends no heartbeats. Its session expires if the silence outlasts the timeout.
+timing: simple
 vary:
   pause: [8s, 15s]
   timeout: [6s, 10s, 18s, 30s]

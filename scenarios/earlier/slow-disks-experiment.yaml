@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: How many slow disks does it take to slow down writes?
 about: A write waits for a quorum of fsyncs, so the ensemble hides slow disks as long as a quorum has fast ones.
+timing: simple
 vary:
   slow: [s1, s3, "s1, s2", "s1, s2, s3"]
 seeds: 1..10

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: What do clients see when a data center is lost?
 about: Five servers in three sites survive the loss of any one. Latency depends on where the leader is.
+timing: simple
 vary:
   lost: [east, west, europe]
 seeds: 1..10

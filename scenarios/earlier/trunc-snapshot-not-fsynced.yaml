@@ -4,6 +4,7 @@ about: >
   After a TRUNC, a server keeps the transactions sent before NEWLEADER only in memory and in a snapshot that it doesn't fsync. It acks the leader,
   logs more writes, and loses power. It restarts with the newest zxid but without a write in the middle, and wins the election. The fix is to fsync
   that snapshot before acking NEWLEADER.
+timing: simple
 mutations: trunc-snapshot-not-fsynced
 clients:
   - name: alice

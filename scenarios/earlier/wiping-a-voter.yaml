@@ -2,6 +2,7 @@
 name: Letting a wiped server vote
 about: >
   Only s2 loses its disk. s1 and s3 keep theirs, and a confirmed write is still lost, because s2 votes before it has synchronized.
+timing: simple
 clients: [{ name: alice, servers: s3 }]
 script:
   - until: all serving

@@ -3,6 +3,7 @@ name: "ZOOKEEPER-3231: Purge task keeps incomplete snapshots and deletes the las
 about: >
   A server is killed three times while taking a snapshot. The purge task keeps the three newest snapshots, all incomplete, and deletes the last
   complete one along with its log. The damage shows only at the next start. The fix is to count only valid snapshots.
+timing: simple
 mutations: ZOOKEEPER-3231
 ensemble:
   snapCount: 2

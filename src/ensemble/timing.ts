@@ -1,4 +1,6 @@
-/** Details of timing that measurements need. They're opt-in, because they would change every saved run. */
+/** Details of real servers' timing. Simple timing leaves them out, so that hunts and grades keep their seeds. */
+
+export type TimingName = 'simple' | 'realistic';
 
 export interface Timing {
   /** ClientCnxnSocketNIO.cleanup sleeps this long after each lost connection or failed attempt. */
@@ -11,7 +13,7 @@ export interface Timing {
   readonly chargesMultiParts: boolean;
 }
 
-export const TIMINGS: Readonly<Record<'simple' | 'realistic', Timing>> = {
+export const TIMINGS: Readonly<Record<TimingName, Timing>> = {
   simple: { cleanupPauseMs: 0, hasTickPhase: false, writeBackUs: null, chargesMultiParts: false },
   // Linux's default vm.dirty_expire_centisecs is 30 s.
   realistic: { cleanupPauseMs: 100, hasTickPhase: true, writeBackUs: 30_000_000, chargesMultiParts: true },

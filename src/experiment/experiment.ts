@@ -9,6 +9,7 @@ import { defaultScenarioName } from '../scenario/header.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames } from '../scenario/readings.ts';
+import { timingOf } from '../scenario/timing.ts';
 import {
   overrideVariables,
   readScenarioYaml,
@@ -274,7 +275,7 @@ function parseSetting(
     text,
     overrides,
     presets,
-    timing: scenario.document.timing ?? 'simple',
+    timing: timingOf(scenario.document),
     hasChecks:
       (scenario.document.expect ?? []).length > 0 ||
       scenario.lines.some(({ verb, expect }) => verb === 'check' || expect !== undefined),

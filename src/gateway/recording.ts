@@ -5,9 +5,9 @@ import { assert } from '../base/assert.ts';
 import { hashText } from '../base/hash.ts';
 import type { World } from '../kernel/world.ts';
 import { InputError } from '../scenario/input-error.ts';
+import { RECORDING_BYTES_MAX } from '../scenario/recording-format.ts';
 import type { RunInput } from '../simulation/entry.ts';
 import type { RecordedInput, RecordingEnd, RecordingHeader } from '../simulation/recording-file.ts';
-import { RECORDING_BYTES_MAX } from '../simulation/recording-format.ts';
 
 export interface RecordingWriter {
   /** Appends the input that the simulation has received since the last call. */

@@ -2,6 +2,7 @@
 
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
 import type { CodeLab } from './lab.ts';
 
@@ -16,7 +17,7 @@ export function codeKeyOf({ id, isInstructors }: NamedLab): string {
 
 /** Throws an InputError if `text` is not a scenario. */
 export function embedStudentCode(text: string, file: string, lab: NamedLab, source: string): string {
-  const { plain } = readYaml(text, file);
+  const { plain } = readYaml(withSimpleTiming(text), file);
   const values = Object.fromEntries(Object.entries(plain ?? {}));
   return formatScenarioYaml({
     ...values,

@@ -9,6 +9,7 @@ import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-differ
 import { describeViolation, PROPERTIES_BY_ID } from '../properties/catalog.ts';
 import type { PropertyReport } from '../properties/checker.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { compareHarm } from '../search/hunt/harm-level.ts';
 import { runToEnd, type RunResult } from '../simulation/result.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
@@ -44,8 +45,9 @@ export interface SubmissionFailure {
 }
 
 /** Runs a scenario with the student's code. Returns null if it succeeds. */
-export function findSubmissionFailure(submission: Submission, text: string, file: string): SubmissionFailure | null {
+export function findSubmissionFailure(submission: Submission, written: string, file: string): SubmissionFailure | null {
   const { lab, mutation, source, code } = submission;
+  const text = withSimpleTiming(written);
   if (typeof lab.hidden === 'object') return lab.hidden.findFailure(submission, text, file);
 
   const scenario = parseScenario(text, file);

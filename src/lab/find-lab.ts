@@ -319,6 +319,7 @@ function formatScenario(name: string, { sealed, head, script }: BugAnswer, prope
   return formatScenarioYaml({
     name,
     mutations: customMutationName(BUG_FINDING_LAB.id, sealed),
+    timing: 'simple',
     ...head,
     script,
     ...(property === undefined ? {} : { expect: [{ violates: property }] }),

@@ -4,6 +4,7 @@ import { invariantLabel } from '../properties/names.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
 import type { RunResult } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
@@ -83,7 +84,7 @@ const STUDENT_LINES_MARKER = '# Your lines begin here.';
 /** Inserts the lines into the scenario, between the two comments that mark their place. */
 export function insertStudentLines(text: string, lines: readonly unknown[]): string {
   const [, own = ''] = formatScenarioYaml({ script: lines }).split(/^script:\n?/m);
-  return text.replace(STUDENT_LINES, () => (lines.length === 0 ? '' : own));
+  return withSimpleTiming(text.replace(STUDENT_LINES, () => (lines.length === 0 ? '' : own)));
 }
 
 function describeUnmetGoals({ ok, expectations, unexpected }: RunResult): string[] {

@@ -4,6 +4,7 @@ import { assert } from '../base/assert.ts';
 import type { PropertyReport } from '../properties/checker.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { runSeedRange } from '../search/hunt/campaign.ts';
 import { runHuntPlan } from '../search/hunt/hunt-run.ts';
 import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
@@ -159,7 +160,7 @@ export function* runJudgedTests(
 /** A run with random faults has a scenario only if it violates an invariant. */
 function scenarioToJudge(submission: Submission, seed: number): string | null {
   const ground = settingForSeed(submission.lab, seed);
-  if (typeof ground === 'function') return ground(seed);
+  if (typeof ground === 'function') return withSimpleTiming(ground(seed));
 
   const repro = findCounterexample(submission, ground, seed);
   if (repro === null) return null;
@@ -191,7 +192,7 @@ function relativeMessageCount(
 
 /** How the scenario fails with these options. Null if it succeeds, or if it fails with the reference's rules too. */
 export function findScriptedHarm(text: string, options: RunOptions): Harm | null {
-  const scenario = parseScenario(text, 'hidden.yaml');
+  const scenario = parseScenario(withSimpleTiming(text), 'hidden.yaml');
   const { ok, unexpected } = runToEnd(openRun(scenario, options));
   return !ok && runToEnd(openRun(scenario)).ok ? harmOf(unexpected) : null;
 }

@@ -2,6 +2,7 @@
 
 import type { World } from '../kernel/world.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { runHuntPlan } from '../search/hunt/hunt-run.ts';
 import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
 import type { HuntPlan } from '../search/strategies/plan.ts';
@@ -15,7 +16,9 @@ export function countMessages(run: string | HuntPlan, mutations: readonly string
     if (record.input?.type === 'packet') messages += 1;
   };
   if (typeof run === 'string') {
-    runToEnd(openRun(parseScenario(run, 'hidden.yaml'), { mutations }), ({ world }) => onEvent(world));
+    runToEnd(openRun(parseScenario(withSimpleTiming(run), 'hidden.yaml'), { mutations }), ({ world }) =>
+      onEvent(world),
+    );
   } else runHuntPlan(run, decisionsForBugs({ preset: 'fixed', mutations, without: [] }), { properties: [], onEvent });
   return messages;
 }

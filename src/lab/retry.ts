@@ -3,6 +3,7 @@
 import { normalizeSource } from '../programs/files.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../scenario/timing.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { makeSourceReader } from './application/files.ts';
@@ -66,7 +67,7 @@ function retryApplication(lab: ApplicationLab, source: string, { title, scenario
     source: normalizeSource(source),
     readOther: makeSourceReader(lab, source),
   };
-  const failure = findFailure(lab, { file: FILE, text: withStudentProgram(scenario, student) });
+  const failure = findFailure(lab, { file: FILE, text: withStudentProgram(withSimpleTiming(scenario), student) });
   return failure === null ? makeGradedItem(title, 1, 1, null) : { title, points: 0, of: 1, ...failure };
 }
 
@@ -91,5 +92,5 @@ function findOwnFailure(submission: Submission, { file, text }: PublicScenario):
   const isJudged = typeof submission.lab.hidden === 'object';
   if (failure === null || isJudged || failure.promises.length > 0) return failure;
 
-  return runToEnd(openRun(parseScenario(text, file), { mutations: [] })).ok ? failure : null;
+  return runToEnd(openRun(parseScenario(withSimpleTiming(text), file), { mutations: [] })).ok ? failure : null;
 }

@@ -18,7 +18,7 @@ export interface ScenarioOptions<Name extends string = string> {
   readonly studentFile?: string;
   /** `fine` schedules every event separately. `coarse` runs an event's consequences right after it. */
   readonly mode?: 'fine' | 'coarse';
-  /** `realistic` adds Linux's TCP for partitions and packet loss, the client's reconnect pause, a phase for each server's tick, the page cache's write-back, and a cost for each part of a multi. Default: simple. */
+  /** `simple` leaves out Linux's TCP for partitions and packet loss, the client's reconnect pause, a phase for each server's tick, the page cache's write-back, and a cost for each part of a multi. Default: realistic. */
   readonly timing?: 'simple' | 'realistic';
   /** Time that I-LIVE allows for recovery after the last fault, and then for each reply. The default is derived from the configured timeouts. */
   readonly liveWithin?: Duration;

@@ -4,7 +4,7 @@
  *
  * `k` is a checksum of the rest. `s` names a scenario of the library, or holds `~` and the packed text of one; `t` may
  * hold that text instead. `do` holds packed clicks. `seed`, `preset`, `mutate`, `mode` and `until` override the head of
- * the file.
+ * the file. `timing=simple` gives that timing to a scenario that names none, as an earlier engine's version does.
  *
  * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events. `step`
  * is the position in a lesson, and so is `lesson` in older links, with other numbers. `at` is the clock's time if it's
@@ -25,6 +25,8 @@ import { replaceBugCodes } from './former/bug-codes.ts';
 import { convertLessonField } from './former/lesson-steps.ts';
 import { resolveLinkedName } from './former/linked-texts.ts';
 import { InputError } from './input-error.ts';
+import { isRecordingFile } from './recording-format.ts';
+import { defaultsToSimpleTiming, withSimpleTiming } from './timing.ts';
 
 /** Version of the link format. Raise it when older versions would misread new links. */
 const FORMAT = 1;
@@ -40,6 +42,7 @@ const FIELDS = [
   'mutate',
   'mode',
   'until',
+  'timing',
   'e',
   'h',
   'm',
@@ -91,15 +94,21 @@ interface LinkViewState {
   readonly engine: string | null;
 }
 
+interface NamedScenario {
+  readonly name: string;
+  /** Whether it runs with simple timing, unless its text names another. */
+  readonly hasSimpleTiming?: boolean;
+}
+
 export interface RunLink extends LinkViewState {
   /** Name of a scenario in the library, or the text of a scenario. */
-  readonly scenario: { readonly name: string } | { readonly text: string };
+  readonly scenario: NamedScenario | { readonly text: string };
   readonly clicks: readonly ManualAction[];
 }
 
 /** A link whose scenario text and clicks are still packed. */
 export interface PackedLink extends LinkViewState {
-  readonly scenario: { readonly name: string } | { readonly packed: string };
+  readonly scenario: NamedScenario | { readonly packed: string; readonly hasSimpleTiming?: boolean };
   readonly clicks: string | null;
   /** Whether the checksum is wrong, because the link was truncated or edited. */
   readonly isChanged: boolean;
@@ -121,7 +130,7 @@ export function readPackedLink(fragment: string): PackedLink | null {
     throw invalidLinkError(`its seed has ${seed.length} characters, but the limit is ${SEED_MAX}`, isChanged);
   }
 
-  const scenario = parseScenarioField(fields, engine, isChanged);
+  const scenario = { ...parseScenarioField(fields, engine, isChanged), ...parseTimingField(fields, engine, isChanged) };
   const hash = fields.get('h')?.[0] ?? null;
   const time = parseNumberField(fields, 'at', isChanged);
   const head = parseNumberField(fields, 'head', isChanged);
@@ -158,9 +167,15 @@ export function completeLink(
   unpacked: { readonly text: string | null; readonly clicks: string | null },
 ): RunLink {
   const { text, clicks } = unpacked;
-  const scenario = 'name' in packed.scenario ? packed.scenario : { text: text ?? '' };
+  const scenario = 'name' in packed.scenario ? packed.scenario : { text: linkedText(packed.scenario, text ?? '') };
   const rows = clicks === null ? [] : clicks.split('\n');
   return { ...packed, scenario, clicks: rows.map((row) => parseClick(row, isChanged)) };
+}
+
+/** Returns the text that a link runs, given its scenario's own. */
+export function linkedText({ hasSimpleTiming }: Pick<NamedScenario, 'hasSimpleTiming'>, text: string): string {
+  // A recording has a version of its own.
+  return hasSimpleTiming === true && !isRecordingFile(text) ? withSimpleTiming(text) : text;
 }
 
 /** Returns the parts of a link that must be packed; null for those that it does not have. */
@@ -188,6 +203,7 @@ export function formatLinkFragment(
     ['mutate', encoded(mutate?.join(','))],
     ['mode', encoded(mode)],
     ['until', encoded(until)],
+    ['timing', 'name' in scenario && scenario.hasSimpleTiming === true ? 'simple' : null],
     ['e', event === null ? null : String(event)],
     ['h', hash],
     ['m', marks.length === 0 ? null : marks.join('')],
@@ -296,6 +312,19 @@ function parseScenarioField(fields: Fields, engine: string | null, isChanged: bo
   }
 
   return scenario.startsWith('~') ? { packed: scenario.slice(1) } : { name: resolveLinkedName(scenario, engine) };
+}
+
+function parseTimingField(
+  fields: Fields,
+  engine: string | null,
+  isChanged: boolean,
+): Pick<NamedScenario, 'hasSimpleTiming'> {
+  const timing = fields.get('timing')?.[0];
+  if (timing !== undefined && timing !== 'simple') {
+    throw invalidLinkError(`its timing can only be "simple", but got "${timing.slice(0, 40)}"`, isChanged);
+  }
+
+  return timing === 'simple' || defaultsToSimpleTiming(engine) ? { hasSimpleTiming: true } : {};
 }
 
 function parseStepField(fields: Fields, id: string | null): string | null {

@@ -10,6 +10,7 @@ import { inputErrorAt } from './error-with-fix.ts';
 import { InputError, unknownNameMessage, describeFoundValue } from './input-error.ts';
 import { isProgramPath } from './programs/embed.ts';
 import { commaListSchema } from './scalars.ts';
+import { withImpliedTiming } from './timing.ts';
 import { isRecord, readYaml, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 
 export interface Variable {
@@ -50,9 +51,9 @@ const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\}|\$)/g;
 
 export function readScenarioYaml(text: string, file: string): ScenarioYaml {
   const written = readYaml(text, file);
-  const { plain } = written;
+  const plain = isRecord(written.plain) ? withImpliedTiming(written.plain) : written.plain;
   if (!isRecord(plain) || !EXPERIMENT_KEYS.some((key) => Object.hasOwn(plain, key))) {
-    return { ...written, written, variables: [], uses: [], seeds: null, shown: null };
+    return { ...written, plain, written, variables: [], uses: [], seeds: null, shown: null };
   }
 
   const variables = readVariables(written);

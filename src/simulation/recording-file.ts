@@ -7,8 +7,9 @@ import { z } from 'zod';
 import type { Action } from '../actions/action.ts';
 import { predates } from '../base/version.ts';
 import { InputError } from '../scenario/input-error.ts';
+import { RECORDING_FORMAT } from '../scenario/recording-format.ts';
+import { defaultsToSimpleTiming, withSimpleTiming } from '../scenario/timing.ts';
 import { parseRecordedAction } from './recording-actions.ts';
-import { RECORDING_FORMAT } from './recording-format.ts';
 
 /** Overrides of fields in ZooConfig and ServerConfig. */
 const settings = z.record(
@@ -79,7 +80,7 @@ export function createRecordingHeader(head: Omit<RecordingHeader, 'format' | 'fo
 export function parseRecording(text: string, file: string): RecordedRun {
   const lines = text.split('\n');
   const rest = lines.pop() ?? ''; // text after the last newline: empty, or a line that a crash cut off
-  const head = withRequestLimit(read(sessionHead, lines[0] ?? rest, { file, line: 1 }));
+  const head = withRecordedTiming(withRequestLimit(read(sessionHead, lines[0] ?? rest, { file, line: 1 })));
   const inputs: RecordedInput[] = [];
   let end: RecordingEnd | null = null;
   for (const [i, line] of lines.entries()) {
@@ -100,6 +101,10 @@ const REQUEST_BYTES_MAX = 0x7fff_ffff;
 /** A header from before 0.4 has no limit on requests, and the default one could refuse a recorded request. */
 function withRequestLimit(head: RecordingHeader): RecordingHeader {
   return predates(head.version, '0.4.0') ? { ...head, zoo: { juteMaxBuffer: REQUEST_BYTES_MAX, ...head.zoo } } : head;
+}
+
+function withRecordedTiming(head: RecordingHeader): RecordingHeader {
+  return defaultsToSimpleTiming(head.version) ? { ...head, scenario: withSimpleTiming(head.scenario) } : head;
 }
 
 /** Formats a session as a file, the inverse of `parseRecording`. */

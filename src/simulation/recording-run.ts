@@ -7,10 +7,10 @@ import { isServer } from '../ensemble/views.ts';
 import { guestAt } from '../kernel/node-index.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { isRecordingFile } from '../scenario/recording-format.ts';
 import { hashNamed } from '../zookeeper/server/tree/digest-hashes.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
-import { isRecordingFile } from './recording-format.ts';
 import type { RunOptions } from './run-scenario.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 

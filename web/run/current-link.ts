@@ -1,12 +1,14 @@
 /** Describes the shown run as a link. */
 import type { RunLink, LinkOverrides } from '../../src/scenario/link.ts';
 import { isPitfall } from '../../src/scenario/pitfall.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import type { Overrides } from '../protocol/protocol.ts';
 import { isRunPlaying } from '../store/playback.ts';
 import { clickOrigins, type State } from '../store/state.ts';
 import { getState } from '../store/store.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
+import { findScenario } from './scenarios.ts';
 
 /**
  * Returns the link to the shown moment. While a run plays outside a lesson, the link names no event, unless
@@ -19,7 +21,7 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
   // Without a moment, a pitfall's link would open its steps.
   const hasSteps = run !== null && (run.beats.length > 0 || (isPitfall(id) && isOnTheWay));
   return {
-    scenario: id === null ? { text } : { name: id },
+    scenario: id === null ? { text } : nameScenario(id, text),
     // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run
     // the file with them.
     choices: choicesOf(
@@ -36,6 +38,12 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
     lesson: hasSteps ? formatLessonProgress(lessonProgress) : null,
     engine: VERSION,
   };
+}
+
+/** A run that came from an earlier version's link keeps its timing when it's shared again. */
+function nameScenario(name: string, text: string): RunLink['scenario'] {
+  const own = findScenario(name)?.text ?? text;
+  return text !== own && text === withSimpleTiming(own) ? { name, hasSimpleTiming: true } : { name };
 }
 
 /**

@@ -3,7 +3,7 @@ import { castDraft, type Draft } from 'immer';
 import { replaceClicksSection, type ManualAction, type ActionOrigins } from '../../src/scenario/click.ts';
 import { scenarioKind } from '../../src/scenario/header.ts';
 import { isPitfall, withoutSteps } from '../../src/scenario/pitfall.ts';
-import { isRecordingFile } from '../../src/simulation/recording-format.ts';
+import { isRecordingFile } from '../../src/scenario/recording-format.ts';
 import type { BranchInfo, Overrides, RunInfo, WorkerReply } from '../protocol/protocol.ts';
 import { EMBEDDED, isEmbedded } from '../store/embed.ts';
 import { PAUSED, STOPPED } from '../store/playback.ts';

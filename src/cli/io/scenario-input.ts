@@ -12,10 +12,10 @@ import { SCRIPT_FILE } from '../../programs/files.ts';
 import { findInvariant, propertyTitle } from '../../properties/names.ts';
 import { topLevelKeys } from '../../scenario/header.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { describeUnknownFields, type RunLink } from '../../scenario/link.ts';
+import { describeUnknownFields, linkedText, type RunLink } from '../../scenario/link.ts';
 import { embedPrograms } from '../../scenario/programs/embed.ts';
+import { RECORDING_BYTES_MAX, isRecordingFile } from '../../scenario/recording-format.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
-import { RECORDING_BYTES_MAX, isRecordingFile } from '../../simulation/recording-format.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
 import { packageFolder } from '../package-root.ts';
@@ -88,7 +88,8 @@ async function readInput(named: string, terminal: Terminal): Promise<ScenarioInp
 
   if ('text' in scenario) return { file: 'link', text: scenario.text, link };
 
-  return { ...readBuiltInOrThrow(scenario.name, 'link'), link };
+  const builtIn = readBuiltInOrThrow(scenario.name, 'link');
+  return { ...builtIn, text: linkedText(scenario, builtIn.text), link };
 }
 
 /** Returns the sorted names of the built-in scenarios, such as `failures/leader-crash`. */

@@ -4,6 +4,7 @@ import { pluralize } from '../../base/english.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { listOptions, withOption } from '../../scenario/programs/options.ts';
+import { isRecordingFile } from '../../scenario/recording-format.ts';
 import {
   overrideVariables,
   readScenarioYaml,
@@ -11,7 +12,6 @@ import {
   type ScenarioYaml,
   type Variable,
 } from '../../scenario/variables.ts';
-import { isRecordingFile } from '../../simulation/recording-format.ts';
 import { formatSetFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
 

@@ -23,6 +23,7 @@ import { loadPrograms } from '../../library/sandbox/load-programs.ts';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../scenario/timing.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
@@ -122,12 +123,15 @@ function runnableFiles(lab: LoadedLab): LabFiles {
   const files = Object.entries(withoutHiddenFiles(lab)).filter(
     ([name]) => name.startsWith('public-') || isLabSource(name),
   );
-  return Object.fromEntries(files.map(([name, text]) => [name, withStudentFileNamed(lab, name, text)]));
+  return Object.fromEntries(files.map(([name, text]) => [name, toRunnableFile(lab, name, text)]));
 }
 
-function withStudentFileNamed(lab: LoadedLab, name: string, text: string): string {
+function toRunnableFile(lab: LoadedLab, name: string, text: string): string {
   const renamed = isApplicationLab(lab) ? renameStarter(lab, text) : text;
-  return isSandboxedLab(lab) && isScenarioFile(name) ? nameStudentFile(renamed, submissionFileName(lab)) : renamed;
+  if (!isScenarioFile(name) || isProgramLab(lab)) return renamed;
+
+  const graded = withSimpleTiming(renamed);
+  return isSandboxedLab(lab) ? nameStudentFile(graded, submissionFileName(lab)) : graded;
 }
 
 function toJavaScript(source: string): string {
@@ -168,7 +172,7 @@ function warnOfUnusedSchedules({ steps, schedules }: ProgramLab, terminal: Termi
 function assertSolvable({ name, files }: LoadedLab): void {
   for (const { file, text } of [...scenarioFiles(files, 'public'), ...scenarioFiles(files, 'hidden')]) {
     const path = join(name, file);
-    if (!runToEnd(openRun(parseScenario(text, path))).ok) {
+    if (!runToEnd(openRun(parseScenario(withSimpleTiming(text), path))).ok) {
       throw new InputError(
         wholeFileLocation(path),
         "this scenario fails even with ZooKeeper's own code. Check it with `zablab run`.",

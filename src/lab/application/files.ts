@@ -6,6 +6,7 @@
 import { normalizeSource, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import { embedPrograms, readProgramFiles, type ProgramReader } from '../../scenario/programs/embed.ts';
+import { withSimpleTiming } from '../../scenario/timing.ts';
 import type { PublicScenario } from '../grade.ts';
 import { submissionFileName, type ApplicationLab } from '../lab.ts';
 
@@ -18,7 +19,7 @@ export function renameStarter({ id }: ApplicationLab, text: string): string {
 
 /** Returns a scenario that needs no files. Throws an InputError if it names a program that the lab doesn't have. */
 export function embedApplication(lab: ApplicationLab, { file, text }: PublicScenario, source: string): string {
-  return embedPrograms(renameStarter(lab, text), file, makeSourceReader(lab, source));
+  return embedPrograms(withSimpleTiming(renameStarter(lab, text)), file, makeSourceReader(lab, source));
 }
 
 export function makeSourceReader(lab: ApplicationLab, source: string): ProgramReader {

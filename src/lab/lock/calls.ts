@@ -6,6 +6,7 @@ import type { World } from '../../kernel/world.ts';
 import { recipeResultPath } from '../../properties/ghost/recipe-ghost.ts';
 import type { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../scenario/timing.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import { openRun, type Run } from '../../simulation/run-scenario.ts';
@@ -58,7 +59,10 @@ export function playLock(
   file: string,
   onEnd?: (call: LockCall, run: Run) => void,
 ): PlayedRun {
-  const run = openRun(parseScenario(text, file), submission === null ? {} : { mutations: [submission.mutation] });
+  const run = openRun(
+    parseScenario(withSimpleTiming(text), file),
+    submission === null ? {} : { mutations: [submission.mutation] },
+  );
   const calls: LockCall[] = [];
   const simulation = openSimulation(run, ({ world }) => {
     if (world.record.notes.length > 0) recordCalls(run, world, calls, onEnd);

@@ -13,7 +13,7 @@ import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import type { HuntPlan } from '../strategies/plan.ts';
+import { huntedTiming, type HuntPlan } from '../strategies/plan.ts';
 import type { HuntRunResult } from './hunt-run.ts';
 import { selectedMutations, type BugSelection } from './required-mutations.ts';
 
@@ -83,7 +83,7 @@ export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number
  * of the preset.
  */
 export function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {
-  const { mode, timing, ensemble, network, clients } = head;
+  const { mode, ensemble, network, clients } = head;
   const listed = selection.without.length > 0 ? mutations : selection.mutations;
   return {
     name: '',
@@ -91,7 +91,7 @@ export function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection
     ...(selection.preset === 'fixed' || selection.without.length > 0 ? {} : { preset: selection.preset }),
     ...(listed.length === 0 ? {} : { mutations: listed }),
     mode,
-    ...(timing === undefined ? {} : { timing }),
+    timing: huntedTiming(head),
     ensemble,
     network,
     clients,

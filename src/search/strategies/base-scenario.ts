@@ -5,6 +5,7 @@
 
 import { InputError } from '../../scenario/input-error.ts';
 import { readRawSetup, type Scenario } from '../../scenario/parse-scenario.ts';
+import { timingOf } from '../../scenario/timing.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import { validateSites } from '../../simulation/scenario-sites.ts';
 import type { HuntSettings } from '../hunt/campaign.ts';
@@ -43,7 +44,7 @@ export function fixedEnsembleOf(scenario: Scenario): FixedEnsemble {
     voters: servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length,
     observers: servers.filter(({ learnerType }) => learnerType === 'OBSERVER').length,
     head: {
-      ...(document.timing === undefined ? {} : { timing: document.timing }),
+      timing: timingOf(document),
       ensemble,
       network,
       clients: clients.length === 0 ? [{ name: 'c1' }] : members,

@@ -4,6 +4,7 @@ import type { ManualAction } from '../../scenario/click.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../scenario/timing.ts';
 import { normalizeWhitespace } from '../../scenario/whitespace.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { runToEnd } from '../../simulation/result.ts';
@@ -30,6 +31,8 @@ export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readon
     text = setEntry(text, 'clicks', JSON.stringify(all));
   }
 
+  // The timing may follow from the keys that are removed next.
+  if (own.document.timing === 'simple') text = withSimpleTiming(text);
   for (const key of ['traceHash', 'traceVersion']) text = removeEntry(text, [key]);
   return text;
 }

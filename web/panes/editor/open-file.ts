@@ -1,6 +1,6 @@
 /** Opens scenarios, experiments, recorded sessions, and lab traces from local files. */
 import { isTraceFile, TRACE_BYTES_MAX } from '../../../src/lab/trace/format.ts';
-import { isRecordingFile } from '../../../src/simulation/recording-format.ts';
+import { isRecordingFile } from '../../../src/scenario/recording-format.ts';
 import { decodeTextFile } from '../../../src/scenario/share/decode-text.ts';
 import { readFileStart } from '../../browser/file-start.ts';
 import { openExperiment, runsAsExperiment } from '../../run/open-experiment.ts';
