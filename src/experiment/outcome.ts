@@ -30,8 +30,6 @@ export interface RunOutcome extends RunKey {
   readonly lines: readonly LineEnding[];
   readonly clientRules: readonly ClientRule[];
   readonly warnings: readonly RunWarning[];
-  /** What simple timing left out, if that could change this result. */
-  readonly timingCaveat: string | null;
   /** IDs of violated invariants, apart from those that the scenario expects. */
   readonly violated: readonly string[];
   /** The first of those violations; null if there's none. */
@@ -74,7 +72,7 @@ export function measureRun(
     watches.onEvent();
   });
 
-  const { seed, measurements, expectations, properties, unexpected, timingCaveat, events, traceHash } = result;
+  const { seed, measurements, expectations, properties, unexpected, events, traceHash } = result;
   const { warnings } = looksAhead ? withEarlyEndWarnings(run, result) : result;
   const places = new Set(run.scenario.lines.map(({ place }) => place));
   const violated = unexpected.map(({ id }) => id);
@@ -91,7 +89,6 @@ export function measureRun(
     clientRules: clientRules.finish(),
     // Another setting has what this one can't show, or the experiment would have been refused.
     warnings: warnings.filter((each) => ![...run.monitor.outcome.unmeasured.values()].includes(each)),
-    timingCaveat,
     end: findEndState(run.ensemble, run.monitor.checker),
     violated,
     violation: leadingViolation(unexpected.flatMap(({ violation }) => violation ?? [])),
@@ -119,7 +116,6 @@ export function emptyOutcome({ setting, seed }: RunKey): RunOutcome {
     lines: [],
     clientRules: [],
     warnings: [],
-    timingCaveat: null,
     end: null,
     violated: [],
     violation: null,

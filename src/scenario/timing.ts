@@ -23,16 +23,16 @@ export function defaultsToSimpleTiming(version: string | null): boolean {
 }
 
 /**
- * Returns a file's keys, with `timing: simple` if they imply it: an earlier version's counterexample ran that way, and
- * a schedule names the events of an exploration. Whatever is saved from these keys then keeps the timing.
+ * Returns a file's keys, with `timing: simple` if they imply it. An earlier version's counterexample ran that way, and
+ * so do explorations, which write a schedule, and graders. Whatever is saved from these keys then keeps the timing.
  */
 export function withImpliedTiming(keys: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  const { timing, schedule, traceHash, traceVersion } = keys;
+  const { timing, schedule, studentFile, traceHash, traceVersion } = keys;
   if (timing !== undefined) return keys;
 
   // The oldest counterexamples have a hash, but no version.
   const isEarlier = typeof traceVersion === 'string' ? defaultsToSimpleTiming(traceVersion) : traceHash !== undefined;
-  return isEarlier || schedule !== undefined ? { ...keys, timing: 'simple' } : keys;
+  return isEarlier || schedule !== undefined || studentFile !== undefined ? { ...keys, timing: 'simple' } : keys;
 }
 
 /**

@@ -14,7 +14,6 @@ import { measureReadings } from './readings.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { hasPendingWork, nextEventTime, hasEnded, advanceSimulation, openSimulation } from './simulation.ts';
-import { describeTimingCaveat } from './timing-caveat.ts';
 import { finalExpectationResults, unexpectedViolations, hasOwnMutations } from './verdict.ts';
 import { listWarnings } from './warnings/list-warnings.ts';
 import type { RunWarning } from './warnings/warning.ts';
@@ -33,8 +32,6 @@ export interface RunResult {
   readonly expectations: readonly ExpectationResult[];
   readonly measurements: readonly Measurement[];
   readonly warnings: readonly RunWarning[];
-  /** What simple timing left out, if that could change this result. */
-  readonly timingCaveat: string | null;
   /** First unexpected violation, or else the first violation in catalog order; null for none. */
   readonly violation: PropertyReport | null;
   /** Violations that the scenario does not expect. */
@@ -145,12 +142,6 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     expectations,
     measurements,
     warnings: listWarnings(run, simulation, hasEnded(simulation)),
-    timingCaveat: describeTimingCaveat(
-      run.scenario,
-      monitor.outcome.account.timingGaps,
-      measurements,
-      monitor.checker.violations,
-    ),
     violation: unexpected[0] ?? violated[0] ?? null,
     unexpected,
     servers: ensemble.servers.map(({ node, preset }) => {

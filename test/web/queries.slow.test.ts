@@ -18,7 +18,6 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   codeMarks: null,
   scriptPlace: null,
   findScriptPlace: { lines: ['kill: s9'], index: 99, time: 5, elapsedUs: 5, isFinished: false },
-  timingCaveat: null,
   variedSetting: { event: 1 },
   lineExplanation: null,
   functionErrorSteps: null,

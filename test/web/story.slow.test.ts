@@ -14,7 +14,6 @@ import { openSession } from '../../web/worker/perform-action.ts';
 import { nameVariedSetting } from '../../web/worker/saved-run/varied-setting.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, eventCount, type Session } from '../../web/worker/session.ts';
-import { currentTimingCaveat } from '../../web/worker/warnings.ts';
 import { everyNth, repeats } from '../support/sample.ts';
 import * as live from './live-run.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
@@ -202,14 +201,6 @@ test.each([false, true])('a client that gives up names its releases, unless it u
   expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(
     curator ? /a full timeout/ : /3\.9\.3, the limit is 4\/3/,
   );
-});
-
-test('the end says when simple timing hides a timeout', () => {
-  const script = '[{ until: all serving }, { partition: [[leader]] }, { wait: 8s }, { heal: all }, { wait: 1s }]';
-  const session = openSession({ text: `script: ${script}`, file: 'short.yaml' });
-  expect(currentTimingCaveat(session)).toBeNull();
-  pressToEnd(session);
-  expect(currentTimingCaveat(session)).toMatch(/^Simple timing leaves out TCP's backoff/);
 });
 
 test('a live run has no end, even without its traffic', () => {

@@ -99,7 +99,6 @@ function roughTime(seconds: number): string {
 
 export const EXPERIMENT_TEMPLATE = `name: Does a shorter tick shorten an outage?
 preset: 3.9.5
-timing: realistic
 vary:
   tick: [2s, 1s, 500ms]
 seeds: 1..5

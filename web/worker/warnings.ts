@@ -1,6 +1,4 @@
 /** The warnings of the open run. */
-import { currentMeasurements } from '../../src/measurements/measure.ts';
-import { describeTimingCaveat } from '../../src/simulation/timing-caveat.ts';
 import type { Run } from '../../src/simulation/run-scenario.ts';
 import { buildRunResult } from '../../src/simulation/result.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
@@ -34,14 +32,4 @@ export function currentWarnings(session: Session): readonly RunWarning[] {
 function listFinalWarnings(run: Run, ended: ScenarioSimulation): readonly RunWarning[] {
   const { ensemble, monitor } = ended;
   return withEarlyEndWarnings({ ...run, ensemble, monitor }, buildRunResult(run, ended)).warnings;
-}
-
-export function currentTimingCaveat(session: Session): string | null {
-  const { ensemble, monitor } = session.cursor;
-  const gaps = monitor.outcome.account.timingGaps;
-  // Measuring reads every request, and only this gap depends on it.
-  const measurements = gaps.hasWaitUnderLoss
-    ? currentMeasurements(monitor.measurements, ensemble, ensemble.world.now)
-    : [];
-  return describeTimingCaveat(activeBranch(session).run.scenario, gaps, measurements, monitor.checker.violations);
 }

@@ -66,8 +66,6 @@ export const experimentJson = z.strictObject({
       traceHash: z.string(),
       /** Command that narrates the run. */
       replay: z.string(),
-      /** What simple timing left out, if that could change the result. */
-      timingCaveat: z.string().optional(),
       ...basisFields,
       warnings: warningsJson,
       /** The leader that had a quorum at the end, and the running servers outside that quorum. */

@@ -8,7 +8,7 @@ import { listRemarks, type Finding } from '../../experiment/findings.ts';
 import { buildResultsJson } from '../../experiment/json.ts';
 import { tabulateLines } from '../../experiment/line-table.ts';
 import { hasPassed } from '../../experiment/outcome.ts';
-import { describeRealism, listTimingCaveats } from '../../experiment/realism.ts';
+import { describeRealism } from '../../experiment/realism.ts';
 import { mainMeasurement, pickExampleRun, type Summary } from '../../experiment/summary.ts';
 import { describeSize, tabulateAsked } from '../../experiment/table.ts';
 import { findMutation } from '../../mutations/catalog.ts';
@@ -57,7 +57,6 @@ export function buildExperimentJson({ summary, wallMs }: ExecutedExperiment, rep
   const results = buildResultsJson(summary, (run) => ({
     error: run.crash,
     replay: replay(run),
-    ...(run.timingCaveat !== null && { timingCaveat: run.timingCaveat }),
   }));
   return { formatVersion: 1, file: summary.experiment.file, wallMs: Math.round(wallMs), ...results };
 }
@@ -111,10 +110,9 @@ export function printExperiment(
   const warnings = findings.flatMap(({ status, text }) =>
     status === 'warning' && flags.quiet === true ? `${colors.yellow(text)}\n` : [],
   );
-  const caveats = listTimingCaveats(summary).map((text) => `${text}\n`);
   printResult(terminal, flags, {
     json: flags.json === true ? buildExperimentJson(executed, replay) : null,
-    answer: `${colors.bold(escapeControlChars(experiment.name))}\n${answer}\n${[...caveats, ...warnings].join('')}`,
+    answer: `${colors.bold(escapeControlChars(experiment.name))}\n${answer}\n${warnings.join('')}`,
     rest: `${lines.join('\n')}\n`,
   });
 

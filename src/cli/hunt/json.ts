@@ -1,6 +1,7 @@
 /** Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
+import { defaultsToSimpleTiming, withSimpleTiming } from '../../scenario/timing.ts';
 import { runDifferenceJson } from '../explain/explain-json.ts';
 
 const count = z.int().nonnegative();
@@ -252,12 +253,21 @@ export const savedHuntJson = huntJson
   })
   .transform(({ changedRunFailure, ...saved }): HuntJson => ({
     ...saved,
+    ...(defaultsToSimpleTiming(saved.version) && startWithSimpleTiming(saved)),
     ...(changedRunFailure === 'no difference' && { changedRunFailure }),
     wallMsTotal: saved.wallMsTotal ?? saved.wallMs,
     found: saved.found.map((each) => ({ build: saved.version, ...each })),
     chunks: saved.chunks.map((each) => ({ build: saved.version, ...each })),
   }));
 
+function startWithSimpleTiming({ given, script }: HuntStart): HuntStart {
+  return {
+    given: given === null ? null : { timing: 'simple', ...given },
+    ...(script !== undefined && { script: withSimpleTiming(script) }),
+  };
+}
+
+type HuntStart = Pick<HuntJson, 'given' | 'script'>;
 export type HuntJson = z.output<typeof huntJson>;
 export type CounterexampleJson = HuntJson['found'][number];
 export type SeedChunkJson = HuntJson['chunks'][number];

@@ -1,8 +1,9 @@
-/** A hunt of a built-in scenario resumes from what hunt.json holds, because a later version may have rewritten it. */
+/** A hunt resumes from what hunt.json holds, because a later version may rewrite a built-in scenario or a default. */
 
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
-import { readPlainOrNull } from '../../scenario/yaml-text.ts';
+import { withSimpleTiming } from '../../scenario/timing.ts';
+import { readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
 import { fixedEnsembleOf, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
 import type { HuntJson } from './json.ts';
 import { isFromThisBuild } from './other-builds.ts';
@@ -27,6 +28,12 @@ export function findSavedBase(
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
   return { preset, mutations, ensemble: fixedEnsembleOf(parseScenario(JSON.stringify(given), 'hunt.json')) };
+}
+
+/** Returns the scenario's text with the saved hunt's timing, unless it names its own. */
+export function withSavedTiming(text: string, saved: HuntJson | null): string {
+  const start = saved?.script === undefined ? saved?.given : readPlainOrNull(saved.script);
+  return valueAt(start, ['timing']) === 'simple' ? withSimpleTiming(text) : text;
 }
 
 /** Whether a `--set` asks for another value than the script has under `options`. */

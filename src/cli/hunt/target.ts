@@ -17,7 +17,7 @@ import { selectSetting } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
-import { findSavedBase } from './resumed-scenario.ts';
+import { findSavedBase, withSavedTiming } from './resumed-scenario.ts';
 
 export interface HuntTarget {
   /** The scenario's name in the commands that the report suggests. */
@@ -49,7 +49,13 @@ export async function readHuntTarget(
   }
 
   const input = await readScenarioOrExperiment(named, terminal);
-  const target = await checkTarget(named, selectSetting(input, set), flags, terminal);
+  const selected = selectSetting(input, set);
+  const target = await checkTarget(
+    named,
+    { ...selected, text: withSavedTiming(selected.text, saved) },
+    flags,
+    terminal,
+  );
   const base = saved === null || input.builtIn === undefined ? null : findSavedBase(target.base, saved, set);
   if (base === null) return target;
 

@@ -165,18 +165,12 @@ function formatFile({ file, json, failure }: FileResult, isExplained: boolean, {
   const time = json === null ? '' : colors.dim(`  ${(json.wallMs / 1000).toFixed(2)} s`);
   const indent = failure === null ? '          ' : INDENT;
   const lines = [
-    ...[...formatWarnings(file, json), ...timingCaveatsOf(json)].map((line) => escapeControlChars(line)),
+    ...formatWarnings(file, json).map((line) => escapeControlChars(line)),
     ...(failure === null ? [] : formatFailure(failure, isExplained || json === null ? 1 : 0).split('\n')),
     ...(isExplained ? [''] : []),
   ];
 
   return `${verdict}  ${escapeControlChars(file)}${time}\n${lines.map((line) => `${(indent + line).trimEnd()}\n`).join('')}`;
-}
-
-function timingCaveatsOf(json: FileResult['json']): string[] {
-  if (json === null) return [];
-  const runs = 'experiment' in json ? json.runs : [json];
-  return [...new Set(runs.flatMap(({ timingCaveat }) => timingCaveat ?? []))];
 }
 
 function formatWarnings(file: string, json: FileResult['json']): string[] {

@@ -95,8 +95,6 @@ export const runJson = z.strictObject({
   replay: z.string(),
   /** What didn't happen as the scenario was written. `line` is 0 if the cause isn't in the file. */
   warnings: warningsJson,
-  /** What simple timing left out. Absent unless that could change the result. */
-  timingCaveat: z.string().optional(),
 });
 
 export type RunJson = z.output<typeof runJson>;
@@ -161,7 +159,6 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     servers: result.servers.map(({ zxid, ...server }) => ({ ...server, zxid: `0x${zxid}` })),
     replay: reproduceCommand(run, named),
     warnings: result.warnings.map(exportWarning),
-    ...(result.timingCaveat !== null && { timingCaveat: result.timingCaveat }),
   };
 }
 

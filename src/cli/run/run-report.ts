@@ -102,7 +102,7 @@ const SAVED_CODE_NOTICE =
 
 /** Returns the verdict, and what went wrong. It opens the output, and it's all that `--quiet` prints. */
 export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBugs | null, terminal: Terminal): string {
-  const { warnings, timingCaveat } = played.result;
+  const { warnings } = played.result;
   const more =
     warnings.length > WARNINGS_SHOWN ? [`and ${pluralize(warnings.length - WARNINGS_SHOWN, 'more warning')}`] : [];
 
@@ -119,12 +119,7 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
     ...more,
   ];
 
-  const caveat = timingCaveat === null ? '' : `  ${timingCaveat}\n`;
-  return (
-    answerText(run, played, known, terminal) +
-    lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('') +
-    caveat
-  );
+  return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('');
 }
 
 /**

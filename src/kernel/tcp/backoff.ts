@@ -28,7 +28,7 @@ export function nextRetransmission(world: World, link: Readonly<LinkPart>, side:
 }
 
 /** Returns Linux's next retransmission of a packet that has gone unanswered since `sentAt`. */
-export function nextLinuxRetransmission(world: World, link: Readonly<LinkPart>, sentAt: number): Retransmission {
+function nextLinuxRetransmission(world: World, link: Readonly<LinkPart>, sentAt: number): Retransmission {
   const firstUs = firstTimeoutUs(world, link);
   let at = sentAt + unansweredRetryUs(firstUs, 1);
   let expired = 0;

@@ -23,7 +23,6 @@ import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
 import { scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
-import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
 import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
 import {
   withoutOldTimeout,
@@ -96,7 +95,6 @@ export interface ScriptAccount {
   oversizedSessions: readonly string[];
   newcomers: readonly Newcomer[];
   moves: readonly PendingMove[];
-  timingGaps: TimingGaps;
   /** The warning for a `chaos` line, until a timeout disproves it. */
   shortChaos: RunWarning | null;
   /** The servers that exited without being asked to, and haven't been started since. */
@@ -147,7 +145,6 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     oversizedSessions: [],
     newcomers: listNewcomers(scenario),
     moves: [],
-    timingGaps: NO_TIMING_GAPS,
     shortChaos: null,
     exits: [],
   };
@@ -168,7 +165,6 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     if (account.shortChaos !== null && isTimeoutSign(note)) account.shortChaos = null;
     account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
     account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
-    account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
     if (account.unmatchedTerms.length > 0) account.unmatchedTerms = followTerms(account.unmatchedTerms, note);
     if (account.moves.length > 0) onMoveProgress(account, record.node, note);
     warn(account, modelGapWarning(ensemble, note));

@@ -24,7 +24,7 @@ import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
 import { Lines } from './Lines.tsx';
 import { openExperimentRun } from './run-experiment.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { describeRealism, listTimingCaveats } from '../../../src/experiment/realism.ts';
+import { describeRealism } from '../../../src/experiment/realism.ts';
 
 interface Props {
   readonly summary: Summary;
@@ -85,7 +85,7 @@ export function Results({ summary, stored }: Props & { readonly stored: ReactNod
         )}
         {lines.rows.length > 0 && <Lines experiment={experiment} table={lines} width={width} />}
       </div>
-      <p className="small muted">{[describeRealism(experiment), ...listTimingCaveats(summary)].join(' ')}</p>
+      <p className="small muted">{describeRealism(experiment)}</p>
       <Findings summary={summary} />
       {!isMeasured && <Exports summary={summary} name={null} />}
     </section>

@@ -17,15 +17,14 @@ import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { listStoryRows } from '../../../src/view/live/story-rows.ts';
 import { goToStep } from '../../run/next-step.ts';
-import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { isAtEnd, toldViolation } from '../../store/story.ts';
+import { toldViolation } from '../../store/story.ts';
 import { STARTING_TEXT } from '../../text/page.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { ResultAnnouncement, ResultCard, ResultRow } from '../result/LazyResults.tsx';
-import { chooseResult, idOf, openResultOf } from '../result/open-result.ts';
+import { chooseResult, idOf } from '../result/open-result.ts';
 import { useCauses } from '../result/use-causes.ts';
 import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
@@ -205,19 +204,12 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
 
 /** Divides the past from the future. */
 function PresentRow(): ReactElement {
-  const hasOutcome = useStore((state) => isAtEnd(state) || openResultOf(state) !== null);
   const isLoading = useStore(({ playback }) => playback.kind === 'catching-up');
   return (
     <li className="story-present" data-present>
-      {hasOutcome && <TimingCaveat />}
       {isLoading ? <p className="story-note">{STARTING_TEXT}</p> : <DemonstrationOffer />}
     </li>
   );
-}
-
-function TimingCaveat(): ReactElement | null {
-  const caveat = useQuery('timingCaveat', null, OUTSIDE_FRAMES) ?? null;
-  return caveat === null ? null : <p className="story-note">{caveat}</p>;
 }
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
