@@ -11,6 +11,7 @@ clients:
 script:
   - until: all serving
   - disk: { server: s1, full: true }
+    at: 0s # before the session, whose transaction begins the log
   - until: app is connected
   - app: create /t 0
   - wait: 300ms

@@ -4,6 +4,7 @@
  */
 
 import { peek } from '../base/parts.ts';
+import type { LinkId } from '../base/step.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { ExternalClient } from '../ensemble/external-clients-state.ts';
 import { realClients } from '../ensemble/real-clients.ts';
@@ -16,6 +17,8 @@ export interface RealClientState {
   readonly state: 'connected' | 'connecting' | 'closed';
   /** Nodes of the servers that it's connected to. */
   readonly servers: readonly number[];
+  /** Its connections to those servers. */
+  readonly links: readonly LinkId[];
   readonly isReadOnly: boolean;
   /** Number of requests without a reply. */
   readonly pending: number;
@@ -29,7 +32,15 @@ export function realClientState(ensemble: Ensemble, ref: string): RealClientStat
   const { world, outside } = ensemble;
   const [client] = resolveClientOrApp(ensemble, ref);
   if (client === undefined || 'node' in client || outside === null) {
-    return { state: 'closed', servers: [], isReadOnly: false, pending: 0, sessions: [], received: undefined };
+    return {
+      state: 'closed',
+      servers: [],
+      links: [],
+      isReadOnly: false,
+      pending: 0,
+      sessions: [],
+      received: undefined,
+    };
   }
 
   const { callers, connections, apps, received } = peek(world.parts, outside.outside);
@@ -44,16 +55,18 @@ export function realClientState(ensemble: Ensemble, ref: string): RealClientStat
   const open = own.flatMap(([number]) => connections.get(number) ?? []);
 
   // The client may not have noticed a reset yet, but a script that has just caused one shouldn't find it connected.
-  const servers = open.flatMap(({ access, link }) => {
-    const ends = access === null ? undefined : linkOf(world, link)?.ends;
-    return ends?.[0].reset === null ? [ends[1].node] : [];
+  const established = open.flatMap(({ access, link: id }) => {
+    const link = access === null ? null : linkOf(world, id);
+    return link?.ends[0].reset === null ? [link] : [];
   });
+  const servers = established.map(({ ends }) => ends[1].node);
 
   const isDown = 'app' in client && apps.get(client.app)?.process === 'down';
   const isTrying = (): boolean => realClients(ensemble).some((each) => isIts(each.connection, each));
   return {
     state: isDown ? 'closed' : servers.length > 0 ? 'connected' : isTrying() ? 'connecting' : 'closed',
     servers: isDown ? [] : servers,
+    links: isDown ? [] : established.map(({ id }) => id),
     isReadOnly: open.some(({ access }) => access === 'read-only'),
     pending: open.reduce((sum, { pending }) => sum + pending.size, 0),
     sessions: [...new Set(own.flatMap(([, { session }]) => (session === '' ? [] : [session])))],

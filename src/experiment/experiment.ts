@@ -154,11 +154,6 @@ export function parseExperiment(text: string, file: string, overrides: Experimen
   };
 }
 
-/** Whether it only repeats one script with other seeds or releases, instead of comparing settings. */
-export function isOneScript({ settings }: Experiment): boolean {
-  return settings.every(({ text }) => text === settings[0]?.text);
-}
-
 export function countRuns({ settings, seeds }: Experiment): number {
   return settings.length * seeds.length;
 }

@@ -10,7 +10,6 @@ import { makeLineObserver } from '../simulation/line-observer.ts';
 import { failsRun } from '../simulation/outcome.ts';
 import { runToEnd } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
-import { withEarlyEndWarnings } from '../simulation/warnings/early-end.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { isNotFinal } from '../text/measurements.ts';
 import { findEndState, type EndState } from '../view/end-state.ts';
@@ -49,17 +48,11 @@ export interface RunOutcome extends RunKey {
 }
 
 interface MeasureOptions {
-  /** Whether to warn about expectations that hold only because the run ends early. */
-  readonly looksAhead?: boolean;
   readonly onEvent?: () => void;
 }
 
 /** Runs a scenario to its end. */
-export function measureRun(
-  setting: number,
-  run: Run,
-  { looksAhead = false, onEvent }: MeasureOptions = {},
-): RunOutcome {
+export function measureRun(setting: number, run: Run, { onEvent }: MeasureOptions = {}): RunOutcome {
   const lines = makeLineObserver(run.scenario.lines);
   const clientRules = makeClientRuleObserver(run);
   const watches = makeWatchEventObserver(run);
@@ -73,7 +66,6 @@ export function measureRun(
   });
 
   const { seed, measurements, expectations, properties, unexpected, events, traceHash } = result;
-  const { warnings } = looksAhead ? withEarlyEndWarnings(run, result) : result;
   const places = new Set(run.scenario.lines.map(({ place }) => place));
   const violated = unexpected.map(({ id }) => id);
   const unmet = [...new Set(expectations.flatMap(({ ok, text }) => (ok ? [] : [text])))];
@@ -88,7 +80,7 @@ export function measureRun(
     lines: [...listLineEndings(run, lines.progress, result), ...watches.finish()],
     clientRules: clientRules.finish(),
     // Another setting has what this one can't show, or the experiment would have been refused.
-    warnings: warnings.filter((each) => ![...run.monitor.outcome.unmeasured.values()].includes(each)),
+    warnings: result.warnings.filter((each) => ![...run.monitor.outcome.unmeasured.values()].includes(each)),
     end: findEndState(run.ensemble, run.monitor.checker),
     violated,
     violation: leadingViolation(unexpected.flatMap(({ violation }) => violation ?? [])),

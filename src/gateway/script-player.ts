@@ -10,10 +10,12 @@ import { assert } from '../base/assert.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { describeActualState } from '../simulation/conditions/actual-state.ts';
 import { mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
+import { awaitsSessions, countAttempts, findFaultAwaitingSessions } from '../simulation/conditions/first-sessions.ts';
 import { awaitsShutdown } from '../simulation/conditions/shutdown.ts';
+import { endsWait, type WaitScope } from '../simulation/conditions/stale-beliefs.ts';
 import type { LiveScript } from '../simulation/live-script.ts';
+import { describeAwaitedState } from '../simulation/mismatches.ts';
 import { findAppWithoutSession } from '../simulation/parse-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Done } from './library-types.d.ts';
@@ -43,6 +45,7 @@ export async function playScript(
     onDid?.(text);
   };
 
+  const firstFault = findFaultAwaitingSessions(lines);
   let isApplied = false;
   let isAlready = true;
   for (const line of lines) {
@@ -53,12 +56,15 @@ export async function playScript(
       for (const text of [line.value].flat()) {
         const condition = parseCondition(text);
         assert(condition !== null, 'conditions are checked');
-        const instead = await waitForCondition(gateway, live, condition, { withinMs, signal });
+        const scope = { ...live.scopeFor(condition), ...(line.verb === 'check' && { staleBeliefs: [] }) };
+        const instead = await waitForCondition(gateway, condition, scope, { withinMs, signal });
         live.bindCondition(line, condition);
         if (instead === null) say(text);
         else say(`${text}: not met${withinMs === 0 ? '' : ` within ${withinMs / 1000} s`} (${instead})`, missed);
       }
     } else {
+      if (line === firstFault) await waitForSessions(gateway, signal);
+
       const actions = actionsForLine(gateway.ensemble, line, live.bindings, 0);
       const isReady = (): boolean => !awaitsShutdown(gateway.ensemble, actions);
       if (!isReady()) await waitForEvent(gateway, isReady, { withinMs: DURATION_DEFAULTS.untilUs / 1000, signal });
@@ -102,18 +108,25 @@ interface WaitOptions {
   readonly signal: AbortSignal | undefined;
 }
 
+/** Only simulated clients count, because nothing says which real ones are about to connect. */
+async function waitForSessions(gateway: Gateway, signal: AbortSignal | undefined): Promise<void> {
+  const attempts = countAttempts(gateway.ensemble);
+  const isReady = (): boolean => !awaitsSessions(gateway.ensemble, attempts);
+  if (!isReady()) await waitForEvent(gateway, isReady, { withinMs: DURATION_DEFAULTS.untilUs / 1000, signal });
+}
+
 /** Waits for a condition. Returns null as soon as it holds, or after `withinMs` a description of the actual state. */
 async function waitForCondition(
   gateway: Gateway,
-  live: LiveScript,
   condition: Condition,
+  scope: WaitScope,
   options: WaitOptions,
 ): Promise<string | null> {
   const { ensemble } = gateway;
-  const holds = live.testOf(condition);
+  const holds = (): boolean => endsWait(ensemble, condition, scope);
   const isMet =
     holds() || (await waitForEvent(gateway, () => mayHoldAfter(ensemble.world.record, condition) && holds(), options));
-  return isMet ? null : describeActualState(ensemble, condition, live.bindings);
+  return isMet ? null : describeAwaitedState(ensemble, condition, scope);
 }
 
 /** Resolves with false if `isMet` isn't true after any event in time. */

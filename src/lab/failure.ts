@@ -55,6 +55,7 @@ export function findSubmissionFailure(submission: Submission, written: string, f
   const wasteful: DecisionDifference[] = [];
   const run = openRun(scenario, {
     mutations: [mutation],
+    settles: false,
     wrapDecisions: (table, eventNow) => {
       const onOther = (report: DecisionDifference['tell'], isWasteful = false): void =>
         void (isWasteful ? wasteful : others).push({

@@ -231,7 +231,7 @@ function* runEachSeed(
   const results: SeedResult[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     yield before + seed;
-    const { result, event } = runAndLocateFailure(openRun(scenario, { seed: String(seed), mutations }));
+    const { result, event } = runAndLocateFailure(openRun(scenario, { seed: String(seed), mutations, settles: false }));
     const violated = result.properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : []));
     results.push({ event, violated, failure: findFailedLine(scenario, result) });
   }

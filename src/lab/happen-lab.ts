@@ -43,7 +43,8 @@ function gradeGoal(
   try {
     const own = readStudentLines(scenario, source, file);
     const whole = insertStudentLines(text, own);
-    const { result, event } = runAndLocateFailure(openRun(parseScenario(whole, `${scenario}.yaml`)));
+    const run = openRun(parseScenario(whole, `${scenario}.yaml`), { settles: false });
+    const { result, event } = runAndLocateFailure(run);
     const why = describeUnmetGoals(result);
     if (why.length > 0) return { ...mark, points: 0, why, summary: why.slice(0, 1), scenario: whole, event };
     if (own.length > lines) return { ...mark, points: POINTS.reached, why: [LAB_TEXT.longer(own.length, lines)] };

@@ -193,8 +193,8 @@ function relativeMessageCount(
 /** How the scenario fails with these options. Null if it succeeds, or if it fails with the reference's rules too. */
 export function findScriptedHarm(text: string, options: RunOptions): Harm | null {
   const scenario = parseScenario(withSimpleTiming(text), 'hidden.yaml');
-  const { ok, unexpected } = runToEnd(openRun(scenario, options));
-  return !ok && runToEnd(openRun(scenario)).ok ? harmOf(unexpected) : null;
+  const { ok, unexpected } = runToEnd(openRun(scenario, { ...options, settles: false }));
+  return !ok && runToEnd(openRun(scenario, { settles: false })).ok ? harmOf(unexpected) : null;
 }
 
 function findHarm({ lab, mutation }: Submission, setting: HiddenRunSetting, seed: number): Harm | null {

@@ -16,9 +16,8 @@ export function countMessages(run: string | HuntPlan, mutations: readonly string
     if (record.input?.type === 'packet') messages += 1;
   };
   if (typeof run === 'string') {
-    runToEnd(openRun(parseScenario(withSimpleTiming(run), 'hidden.yaml'), { mutations }), ({ world }) =>
-      onEvent(world),
-    );
+    const scenario = parseScenario(withSimpleTiming(run), 'hidden.yaml');
+    runToEnd(openRun(scenario, { mutations, settles: false }), ({ world }) => onEvent(world));
   } else runHuntPlan(run, decisionsForBugs({ preset: 'fixed', mutations, without: [] }), { properties: [], onEvent });
   return messages;
 }

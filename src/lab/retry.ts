@@ -92,5 +92,6 @@ function findOwnFailure(submission: Submission, { file, text }: PublicScenario):
   const isJudged = typeof submission.lab.hidden === 'object';
   if (failure === null || isJudged || failure.promises.length > 0) return failure;
 
-  return runToEnd(openRun(parseScenario(withSimpleTiming(text), file), { mutations: [] })).ok ? failure : null;
+  const scenario = parseScenario(withSimpleTiming(text), file);
+  return runToEnd(openRun(scenario, { mutations: [], settles: false })).ok ? failure : null;
 }

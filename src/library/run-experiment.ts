@@ -3,7 +3,6 @@
 import { asSingleRun } from '../experiment/edit.ts';
 import {
   countRuns,
-  isOneScript,
   parseExperiment,
   runKeyAt,
   settingAt,
@@ -50,12 +49,11 @@ export async function runExperiment(
   const isText = typeof given === 'string';
   const experiment = readExperiment(scenario, isText ? 'runExperiment' : 'runExperiment()', options);
   const total = countRuns(experiment);
-  const looksAhead = isOneScript(experiment);
   const outcomes: RunOutcome[] = [];
   while (outcomes.length < total) {
     if (signal?.aborted === true) break;
     const key = runKeyAt(experiment, outcomes.length);
-    outcomes.push(measureRun(key.setting, openKeyedRun(experiment, key), { looksAhead }));
+    outcomes.push(measureRun(key.setting, openKeyedRun(experiment, key)));
     onProgress?.(outcomes.length, total);
     await yieldToEventLoop();
   }

@@ -13,7 +13,6 @@ import { buildRunResult } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { hasEnded, hasPendingWork } from '../simulation/simulation.ts';
-import { earlyEndWarnings } from '../simulation/warnings/early-end.ts';
 import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-warnings.ts';
 import { NO_PLACE, type RunWarning, type WarningKind } from '../simulation/warnings/warning.ts';
 import { groupFailures, timesClause } from '../text/failures.ts';
@@ -50,8 +49,6 @@ export class TestWarnings {
   readonly #own: TestWarning[] = [];
   /** The scenario's failures; null until it has ended. */
   #verdict: readonly TestWarning[] | null;
-  /** The scenario's expectations that held only because it ended early. */
-  #endedEarly: readonly RunWarning[] = [];
   /** The drawn faults on disks that no operation has met yet. */
   #waitingOnDisks: readonly DiskAction[] = [];
   /** The index of the first script line that came after a drawn fault. */
@@ -72,7 +69,6 @@ export class TestWarnings {
     this.drawn.push(...forked.drawn);
     this.#own.push(...forked.#own);
     this.#verdict = forked.#verdict;
-    this.#endedEarly = forked.#endedEarly;
     this.#firstDisturbedLine = forked.#firstDisturbedLine;
     this.#watched = forked.#watched;
   }
@@ -118,17 +114,12 @@ export class TestWarnings {
   judgeIfEnded(until: number): void {
     if (this.#verdict !== null) return;
 
-    const { run, simulation, violation } = this.#test;
+    const { simulation } = this.#test;
     if (simulation.monitor.endsAt(hasPendingWork(simulation)) > until || !hasEnded(simulation)) return;
 
     this.#verdict = this.#judge();
     // The test's own faults can still fire.
     this.#print(this.#listPrinted(true).filter(({ place }) => place.line !== 0));
-
-    // A longer script wouldn't repeat what the test's own code did.
-    if (simulation.log.length > 0) return;
-    this.#endedEarly = earlyEndWarnings(run, { ok: this.#verdict.length === 0 && violation === null });
-    this.#print(this.#endedEarly);
   }
 
   /** Prints what the scenario has got wrong so far. */
@@ -156,7 +147,7 @@ export class TestWarnings {
   }
 
   list(): RunWarning[] {
-    return [...this.#listFailures(), ...this.#listRunWarnings(true), ...this.#endedEarly, ...this.#own];
+    return [...this.#listFailures(), ...this.#listRunWarnings(true), ...this.#own];
   }
 
   #print(warnings: readonly TestWarning[]): void {

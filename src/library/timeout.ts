@@ -6,7 +6,8 @@
 import type { Condition } from '../scenario/condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { describeActualState } from '../simulation/conditions/actual-state.ts';
-import { conditionHolds, type ConditionScope } from '../simulation/conditions/evaluate-condition.ts';
+import { conditionHolds } from '../simulation/conditions/evaluate-condition.ts';
+import { endsWait, type WaitScope } from '../simulation/conditions/stale-beliefs.ts';
 import { describeStillUnmet } from '../simulation/mismatches.ts';
 import { addLazyCause, describeLink, describeMoment } from './errors.ts';
 import type { FailedRun } from './failed-call.ts';
@@ -14,7 +15,7 @@ import type { ProgramRuntime } from './runtime.ts';
 
 export interface AwaitedCondition {
   readonly condition: Condition;
-  readonly scope: ConditionScope;
+  readonly scope: WaitScope;
   readonly since: number;
 }
 
@@ -47,7 +48,8 @@ export async function withTimeoutContext(
   const unmet = isUnmet
     ? { ...awaited, found: describeActualState(ensemble, awaited.condition, awaited.scope.bindings) }
     : null;
-  const state = unmet === null ? '' : describeStillUnmet(ensemble, unmet.condition, unmet.scope, at - unmet.since);
+  const isWaiting = awaited !== null && !endsWait(ensemble, awaited.condition, awaited.scope);
+  const state = isWaiting ? describeStillUnmet(ensemble, awaited.condition, awaited.scope, at - awaited.since) : '';
 
   // If a test runner can't load it, that mustn't replace the error.
   const explanations = await runtime.holdTime(import('./explanations.ts').catch(() => null));

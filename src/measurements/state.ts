@@ -130,6 +130,12 @@ export function requestSamples({ samples, waiting }: MeasurementState): RequestS
   return [...listSamples(samples), ...waiting.values()].filter(({ workload }) => workload !== NO_WORKLOAD);
 }
 
+/** Returns when the last workload with `for` ends or has ended; 0 if there's none. */
+export function lastWorkloadEndsAt({ workloads }: MeasurementState): number {
+  const clients = [...workloads.values()].flatMap((tally) => (tally.isScripted ? [...tally.clients.values()] : []));
+  return clients.reduce((last, { to }) => (to === Infinity ? last : Math.max(last, to)), 0);
+}
+
 /** Updates the state with the latest event, which the checker has already seen. */
 export function recordMeasurements(state: MeasurementState, world: World, checker: Checker): void {
   const { record } = world;

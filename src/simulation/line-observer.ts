@@ -12,7 +12,7 @@ import { parseCondition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeOutput, describeResult } from '../text/narration/operations.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
-import { conditionHolds } from './conditions/evaluate-condition.ts';
+import { endsWait } from './conditions/stale-beliefs.ts';
 import { scriptStateOf } from './driver.ts';
 
 /**
@@ -130,7 +130,7 @@ function statusOnEntry(ensemble: Ensemble, line: ScriptLine): LineStatus {
   if (line.verb === 'operation') return 'waiting';
   if (line.verb !== 'until') return isControlVerb(line.verb) ? 'done' : 'no-effect';
   const condition = parseCondition(line.value);
-  return condition !== null && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world))
+  return condition !== null && endsWait(ensemble, condition, scriptStateOf(ensemble.world))
     ? 'already-true'
     : 'waiting';
 }

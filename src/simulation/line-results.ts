@@ -12,7 +12,6 @@ import type { Run } from './run-scenario.ts';
 import { runningLineOf } from './running-line.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { advanceSimulation, openSimulation } from './simulation.ts';
-import { withEarlyEndWarnings } from './warnings/early-end.ts';
 import { listWarnings } from './warnings/list-warnings.ts';
 import type { AdvisedLine } from './warnings/warning.ts';
 
@@ -83,7 +82,7 @@ export function startLineTrial(run: Run): (events: number) => LineTrial {
 /** A line that runs several times gets the result of the first turn that fails, or else of its last. */
 function listResults({ run, simulation, progress, moments }: ObservedRun, isOver: boolean): LineResult[] {
   const end = currentMoment(run);
-  const final = isOver ? withEarlyEndWarnings(run, buildRunResult(run, simulation)) : null;
+  const final = isOver ? buildRunResult(run, simulation) : null;
   const expectations = final?.expectations ?? simulation.monitor.outcome.decided;
   const warnings = final?.warnings ?? listWarnings(run, simulation, false);
   const failures = new Map(expectations.filter(failsRun).map((failure) => [failure.place, failure]));

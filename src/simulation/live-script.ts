@@ -14,8 +14,9 @@ import { makeNameLookup } from '../ensemble/names.ts';
 import { affirmed, type Condition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeActionNote } from '../text/narration/ensemble.ts';
-import { conditionHolds, type ConditionScope } from './conditions/evaluate-condition.ts';
+import type { ConditionScope } from './conditions/evaluate-condition.ts';
 import { leaderEpoch, oldEpochAfter } from './conditions/new-leader.ts';
+import { listStaleBeliefs, type WaitScope } from './conditions/stale-beliefs.ts';
 import { nodesInCondition, scriptStateOf } from './driver.ts';
 import { noTargetError, parseScriptLine } from './parse-line.ts';
 
@@ -96,11 +97,12 @@ export class LiveScript implements ConditionScope {
     );
   }
 
-  /** Returns a function that tells whether the condition holds. */
-  testOf(condition: Condition): () => boolean {
+  /** Returns the scope of a wait or a check that begins now. */
+  scopeFor(condition: Condition): WaitScope {
     if (affirmed(condition).is === 'new-leader') this.oldEpoch = this.#epochToExceed();
-    const { oldEpoch } = this;
-    return () => conditionHolds(this.#ensemble, condition, { bindings: this.bindings, oldEpoch });
+
+    const { bindings, oldEpoch } = this;
+    return { bindings, oldEpoch, staleBeliefs: listStaleBeliefs(this.#ensemble, condition, bindings) };
   }
 
   /** Gives the name in the line's `as` to the servers that its condition is about. */

@@ -5,11 +5,11 @@ import { hashText } from '../base/hash.ts';
 import { zxidHex } from '../base/zxid.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { isRemoved, serverView } from '../ensemble/views.ts';
-import { currentMeasurements, REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
+import { REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
 import type { MeasurementState } from '../measurements/state.ts';
 import { finalPropertyReports, type PropertyReport } from '../properties/checker.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
-import { failsRun, unperformedLineResult, type ExpectationResult } from './outcome.ts';
+import { failsRun, measurementsAt, unperformedLineResult, type ExpectationResult } from './outcome.ts';
 import { measureReadings } from './readings.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
@@ -113,8 +113,9 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
   const properties = finalPropertyReports(monitor.checker, ensemble);
   const violated = properties.filter(({ status }) => status === 'violated');
   const measurements = [
-    ...currentMeasurements(monitor.measurements, ensemble, timeReached(simulation)),
-    ...measureReadings(monitor.outcome.readings, ensemble, timeReached(simulation)),
+    ...measurementsAt(monitor, ensemble, timeReached(simulation)),
+    ...(monitor.outcome.settling?.figures?.readings ??
+      measureReadings(monitor.outcome.readings, ensemble, timeReached(simulation))),
   ];
 
   const expectations = [

@@ -10,6 +10,6 @@ import { scriptStateOf } from './driver.ts';
  */
 export function runningLineOf({ lines }: Scenario, world: World): number {
   const { line, phase } = scriptStateOf(world);
-  const begun = phase === 'enter' ? line - 1 : line;
+  const begun = phase === 'enter' || phase === 'sessions' ? line - 1 : line;
   return Math.max(-1, Math.min(begun, lines.length - 1));
 }

@@ -4,16 +4,26 @@
  */
 
 import { hashText } from '../base/hash.ts';
-import { REQUESTS_MAX } from '../measurements/measure.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import { nextTime } from '../kernel/run.ts';
+import { currentMeasurements, REQUESTS_MAX } from '../measurements/measure.ts';
 import { copyMeasurementState, recordMeasurements, type MeasurementState } from '../measurements/state.ts';
 import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../properties/checker.ts';
 import { isRecovering } from '../properties/checks/application.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { listApplicationRules } from './application-rules.ts';
-import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
+import {
+  copyExpectationState,
+  failsRun,
+  unperformedLineResult,
+  updateExpectations,
+  type ExpectationState,
+} from './outcome.ts';
+import { measureReadings } from './readings.ts';
 import type { RecordingEnd } from './recording-file.ts';
 import { checkRunGuard } from './run-guard.ts';
+import { findSettledEnd } from './settling/settled-end.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import type { Copyable } from './timeline.ts';
 
@@ -38,6 +48,8 @@ export interface RequestedEnd {
   readonly throughEvent: number;
   /** Without a requested end, it doesn't end before this time either. */
   readonly throughUs: number;
+  /** Whether it plays on while a timeout could change a final condition. */
+  readonly settles: boolean;
 }
 
 export function makeScenarioChecker(
@@ -57,6 +69,7 @@ export function makeScenarioChecker(
         outcome.matchesRecording = hashText(ensemble.world.hash) === end.recorded.traceHash;
       }
       checkRunGuard(scenario, ensemble.world.events);
+      if (end.settles) settleAtEnd(scenario, { checker, outcome, measurements }, ensemble);
     },
     onMissed: (line, why) => void outcome.decided.push(unperformedLineResult(line, why)),
     endsAt: (hasPendingWork) => {
@@ -65,15 +78,35 @@ export function makeScenarioChecker(
       return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end);
     },
     copy: () => {
-      const copied = copyMeasurementState(measurements);
+      const copied = { outcome: copyExpectationState(outcome), measurements: copyMeasurementState(measurements) };
       const rules = listApplicationRules(scenario, copied);
-      return makeScenarioChecker(
-        scenario,
-        { checker: copyChecker(checker, rules), outcome: copyExpectationState(outcome), measurements: copied },
-        end,
-      );
+      return makeScenarioChecker(scenario, { ...copied, checker: copyChecker(checker, rules) }, end);
     },
   };
+}
+
+/** Decides the run's end after the last event before its default end. Whoever acts from outside chooses the moment. */
+function settleAtEnd(scenario: Scenario, { checker, outcome, measurements }: CheckerState, ensemble: Ensemble): void {
+  const { quietSince, settling, lastEntry, traced } = outcome;
+  if (quietSince === null || settling !== null || lastEntry > 0) return;
+
+  const now = Math.max(defaultEndOf(outcome), ensemble.world.now);
+  if (nextTime(ensemble.world) <= now || isRecovering(checker)) return;
+
+  // No timeout can save a run that has failed.
+  if (checker.violations.length > 0 || outcome.decided.some(failsRun)) return;
+
+  const { endsAt, isUncertain } = findSettledEnd({ scenario, ensemble, traced, endsAt: now });
+  if (endsAt === now) {
+    outcome.settling = { endsAt: defaultEndOf(outcome), isUncertain, figures: null };
+    return;
+  }
+
+  const figures = {
+    measurements: currentMeasurements(measurements, ensemble, now),
+    readings: measureReadings(outcome.readings, ensemble, now),
+  };
+  outcome.settling = { endsAt, isUncertain, figures };
 }
 
 function endOf(outcome: ExpectationState, hasPendingWork: boolean, { recorded, throughUs }: RequestedEnd): number {
@@ -85,11 +118,14 @@ function endOf(outcome: ExpectationState, hasPendingWork: boolean, { recorded, t
     if (!hasDiverged) return -Infinity;
   }
 
-  return hasPendingWork ? DURATION_DEFAULTS.runUs : Math.max(defaultEndOf(outcome), throughUs);
+  if (hasPendingWork) return DURATION_DEFAULTS.runUs;
+  return Math.max(outcome.settling?.endsAt ?? defaultEndOf(outcome), throughUs);
 }
 
-/** The time at which a run ends if nothing asks for another. */
-export function defaultEndOf({ quietSince, faultsEndAt }: ExpectationState): number {
+/** The time at which a run ends if nothing asks for another, and it has settled. */
+export function defaultEndOf({ quietSince, faultsEndAt, workloadsEndAt }: ExpectationState): number {
   if (quietSince === null) return DURATION_DEFAULTS.runUs;
-  return Math.max(quietSince, Math.min(faultsEndAt, DURATION_DEFAULTS.runUs)) + DURATION_DEFAULTS.tailUs;
+
+  const lastEnd = Math.min(Math.max(faultsEndAt, workloadsEndAt), DURATION_DEFAULTS.runUs);
+  return Math.max(quietSince, lastEnd) + DURATION_DEFAULTS.tailUs;
 }

@@ -85,6 +85,23 @@ test("a script can inject a fault when an application's znode changes owner", as
   });
 });
 
+test("a wait doesn't accept a belief that a fault has made wrong, but a check does", async () => {
+  const ensemble = await start();
+  await (await tcpClient(ensemble.servers[0]!.port)).handshake();
+  const done = await ensemble.script([
+    { 'name-client': { client: ensemble.status().clients[0]!.session, to: 'w' } },
+    { isolate: 's1' },
+    { check: ['s1 serving', 'w is connected'] },
+    { until: 's1 serving', within: '10ms' },
+    { until: 'w is connected', within: '10ms' },
+  ]);
+
+  expect(done.missed).toEqual([
+    "s1 serving: not met within 0.01 s (s1 hasn't noticed a fault yet)",
+    "w is connected: not met within 0.01 s (w hasn't noticed a fault yet)",
+  ]);
+});
+
 test('a script honors `at` and `wait`, and reports a state that is never reached as missed', async () => {
   const ensemble = await start();
   const { virtualMs } = ensemble.status();

@@ -1,14 +1,16 @@
+// A run plays on while a timeout could change a final condition.
+
 import { dirname } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { runExperiment, simulate } from '../../src/index.ts';
 import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { startLineTrial } from '../../src/simulation/line-results.ts';
-import { runToEnd } from '../../src/simulation/result.ts';
-import { openRun } from '../../src/simulation/run-scenario.ts';
-import { earlyEndWarnings } from '../../src/simulation/warnings/early-end.ts';
+import { buildRunResult, runToEnd } from '../../src/simulation/result.ts';
+import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { advanceSimulation } from '../../src/simulation/simulation.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
-import { currentWarnings } from '../../web/worker/warnings.ts';
+import { activeBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { savedAs } from '../support/folder.ts';
 
@@ -17,86 +19,66 @@ const START = ['until: all serving', 'ann: create -e /e', 'bob: create /p 1', '{
 const textOf = (head: string, lines: readonly string[]): string =>
   `${head.includes('clients:') ? '' : CLIENTS}\n${head}\nscript:\n${[...START, ...lines].map((line) => `- ${line}\n`).join('')}`;
 
-function look(head: string, lines: readonly string[], seed = '1') {
-  const run = openRun(parseScenario(textOf(head, lines), 'test.yaml'), { seed });
-  const result = runToEnd(run);
-  return { ok: result.ok, texts: earlyEndWarnings(run, result).map(({ text }) => text) };
-}
-
-const passes = (head: string, lines: readonly string[], seed = '1'): boolean =>
-  runToEnd(openRun(parseScenario(textOf(head, lines), 'test.yaml'), { seed })).ok;
-const waitIn = (text = ''): string => /"(wait: \w+)"/.exec(text)?.[1] ?? 'say: no advice';
+const resultOf = (head: string, lines: readonly string[], options: RunOptions = {}) =>
+  runToEnd(openRun(parseScenario(textOf(head, lines), 'test.yaml'), options));
+const UNSETTLED = { settles: false };
 
 const EPHEMERAL = 'expect: [/e exists on s2]';
-const EXPIRY = "after ann's session expires";
 
-test.for<[string, string[], string, string]>([
-  [EPHEMERAL, ['kill: ann'], EXPIRY, '15s'],
-  [EPHEMERAL, ['kill: ann', 'wait: 5s'], EXPIRY, '15s'],
-  [EPHEMERAL, ['open: ann'], EXPIRY, '15s'],
-  [EPHEMERAL, ['stall: { server: ann, thread: SendThread }'], EXPIRY, '15s'],
-  [EPHEMERAL, ['kill: ann', 'wait: 5s', 'power-loss: leader'], EXPIRY, '30s'],
-  [EPHEMERAL, ['kill: ann', '{ kill: all except ann, for: 70s }'], EXPIRY, '90s'],
-  [EPHEMERAL, ['workload: { clients: bob, do: set /p $n, rate: 10/s }', 'kill: ann'], EXPIRY, '15s'],
-  [`${EPHEMERAL}\nensemble: { servers: 3, tickTime: 5s }`, ['pause: ann'], EXPIRY, '35s'],
-  [`${EPHEMERAL}\nclients: [{ name: ann, timeout: 30s }, bob]`, ['cut-off: ann'], EXPIRY, '35s'],
-  [
-    `${EPHEMERAL}\nensemble: { maxSessionTimeout: 90s }\nclients: [{ name: ann, timeout: 90s }, bob]`,
-    ['kill: ann'],
-    EXPIRY,
-    '95s',
-  ],
-  [
-    'expect: [old is LEADING]\nensemble: { tickTime: 6s, syncLimit: 15 }',
-    ['isolate: old'],
-    'after the leader steps down',
-    '105s',
-  ],
-  [
-    'expect: [/t exists on all]\nensemble: { extendedTypesEnabled: true }',
-    ['bob: create -t 100000 /t'],
-    'after an empty container',
-    '2min',
-  ],
-  ['expect: [/p = 1 on leader]', ['pause: followers'], 'after the leader steps down.', '15s'],
+test.for<[string, string[]]>([
+  [EPHEMERAL, ['kill: ann']],
+  [EPHEMERAL, ['kill: ann', 'wait: 5s']],
+  [EPHEMERAL, ['open: ann']],
+  [EPHEMERAL, ['stall: { server: ann, thread: SendThread }']],
+  [EPHEMERAL, ['kill: ann', 'wait: 5s', 'power-loss: leader']],
+  [EPHEMERAL, ['kill: ann', '{ kill: all except ann, for: 70s }']],
+  [EPHEMERAL, ['workload: { clients: bob, do: set /p $n, rate: 10/s }', 'kill: ann']],
+  [`${EPHEMERAL}\nensemble: { servers: 3, tickTime: 5s }`, ['pause: ann']],
+  [`${EPHEMERAL}\nclients: [{ name: ann, timeout: 30s }, bob]`, ['cut-off: ann']],
+  [`${EPHEMERAL}\nensemble: { maxSessionTimeout: 90s }\nclients: [{ name: ann, timeout: 90s }, bob]`, ['kill: ann']],
+  ['expect: [old is LEADING]\nensemble: { tickTime: 6s, syncLimit: 15 }', ['isolate: old']],
+  ['expect: [/t exists on all]\nensemble: { extendedTypesEnabled: true }', ['bob: create -t 100000 /t']],
+  ['expect: [/p = 1 on leader]', ['pause: followers']],
   [
     'expect: [/p = 1 on all]\nclients: [ann, { name: bob, servers: s3 }]',
     ['until: /p = 1 on all', 'partition: [[s3, bob]]', '{ bob: set /p 2, async: true }'],
-    'after the leader steps down and replays an uncommitted write',
-    '15s',
   ],
-  ['expect: [ann holds /p]', ['ann: lock /p', '{ bob: lock /p, async: true }', 'pause: ann'], EXPIRY, '15s'],
-  ['expect: [bob received no events]', ['bob: get -w /e', 'kill: ann'], EXPIRY, '15s'],
-  [
-    'expect: [{ trace: { note: session-expired }, times: 0 }]',
-    ['kill: ann'],
-    "after the leader proposes to expire ann's session",
-    '15s',
-  ],
-  ['eventually: [no sessions expired]', ['kill: ann'], EXPIRY, '15s'],
-  ['always: [/e exists on s2]', ['kill: ann'], EXPIRY, '15s'],
-  ['expect: [leader serving]', ['power-loss: followers'], 'after the leader steps down', '15s'],
-  ['expect: [s1 is FOLLOWING]', ['isolate: s1'], 'after a follower loses its leader', '15s'],
-  ['expect: [ann is connected]', ['cut-off: ann'], "after ann's connection times out", '15s'],
+  ['expect: [ann holds /p]', ['ann: lock /p', '{ bob: lock /p, async: true }', 'pause: ann']],
+  ['expect: [bob received no events]', ['bob: get -w /e', 'kill: ann']],
+  ['expect: [{ trace: { note: session-expired }, times: 0 }]', ['kill: ann']],
+  ['eventually: [no sessions expired]', ['kill: ann']],
+  ['always: [/e exists on s2]', ['kill: ann']],
+  ['expect: [leader serving]', ['power-loss: followers']],
+  ['expect: [s1 is FOLLOWING]', ['isolate: s1']],
+  ['expect: [ann is connected]', ['cut-off: ann']],
   [
     'expect: [leader has synced_followers above 1]\nclients: [{ name: ann, servers: s2 }, { name: bob, servers: s2 }]',
     ['pause: s1'],
-    'later',
-    '15s',
   ],
-  [
-    'expect: [/c exists on all]',
-    ['bob: create -c /c', 'ann: create -e /c/x', 'kill: ann'],
-    'after an empty container',
-    '1min',
-  ],
-])('warns that a pass depends on the end, with a wait that shows it: %s %s', ([head, lines, event, wait]) => {
-  const { ok, texts } = look(head, lines);
+  ['expect: [/c exists on all]', ['bob: create -c /c', 'ann: create -e /c/x', 'kill: ann']],
+])('fails once its timeouts have run out: %s %s', ([head, lines]) => {
+  expect(resultOf(head, lines, UNSETTLED).ok).toBe(true);
+  expect(resultOf(head, lines).ok).toBe(false);
+});
 
-  expect(ok).toBe(true);
-  expect(texts).toEqual([expect.stringContaining(`it stops holding ${event}`)]);
-  expect(waitIn(texts[0])).toBe(`wait: ${wait}`);
-  expect(passes(head, [...lines, waitIn(texts[0])])).toBe(false);
+test.for([
+  'expect: [/e missing on all]',
+  'eventually: [session of ann expired]',
+  'expect: [{ trace: { note: session-expired } }]',
+  'expect: [{ order: [{ note: established }, { note: session-expired }] }]',
+])('passes once its timeouts have run out: %s', (head) => {
+  expect(resultOf(head, ['kill: ann'], UNSETTLED).ok).toBe(false);
+  expect(resultOf(head, ['kill: ann']).ok).toBe(true);
+});
+
+test("the time in which it settles isn't measured", () => {
+  const head = `${EPHEMERAL}\nshow: [ann expired]\neventually: [bob has confirmed below 5]`;
+  const lines = ['workload: { clients: bob, do: set /p $n, rate: 1/s }', 'kill: ann'];
+  const { measurements, virtualUs, violation } = resultOf(head, lines);
+
+  expect(virtualUs).toBeGreaterThan(10_000_000);
+  expect(measurements).toEqual(resultOf(head, lines, UNSETTLED).measurements);
+  expect(violation).toBeNull();
 });
 
 test.for<[string, string, string[]]>([
@@ -113,17 +95,19 @@ test.for<[string, string, string[]]>([
   ],
   ['a workload that repairs it', EPHEMERAL, ['workload: { clients: bob, do: create /e, rate: 1/s }', 'kill: ann']],
   ['chaos that continues', EPHEMERAL, ['kill: ann', 'chaos: { every: 9s, faults: [disk] }']],
-])('says nothing about %s', ([, head, lines]) => {
-  expect(look(head, lines)).toEqual({ ok: true, texts: [] });
+])("doesn't play on for %s", ([, head, lines]) => {
+  expect(resultOf(head, lines)).toMatchObject({ ok: true, traceHash: resultOf(head, lines, UNSETTLED).traceHash });
 });
 
 test('says so if the look stops before the timeouts', () => {
   const head = `${EPHEMERAL}\nensemble: { tickTime: 20ms, maxSessionTimeout: 1h }\nclients: [{ name: ann, timeout: 1h }, bob]`;
-  expect(look(head, ['kill: ann']).texts).toEqual([expect.stringContaining("couldn't look far enough ahead")]);
+  expect(resultOf(head, ['kill: ann']).warnings).toMatchObject([
+    { text: expect.stringContaining("couldn't look far enough ahead") },
+  ]);
 });
 
-test('says nothing about a run that fails', () => {
-  expect(look('expect: [/e exists on all, /p missing on all]', ['kill: ann'])).toEqual({ ok: false, texts: [] });
+test("doesn't play on after a line has failed", () => {
+  expect(resultOf(EPHEMERAL, ['kill: ann', 'check: no leader']).virtualUs).toBeLessThan(5_000_000);
 });
 
 test('a program counts when it reacts to a timeout, but not when it only continues', async () => {
@@ -134,63 +118,63 @@ test('a program counts when it reacts to a timeout, but not when it only continu
         zk.report({ turn, role: (await zk.exists('/e')) ? 'standby' : 'active' });
       }
     }`;
-  const head = `clients: [ann, bob, { name: eve, run: standby }]
-expect: [eve reports role standby, eve reports turn below 6]
+  const expecting = (condition: string): string => `clients: [ann, bob, { name: eve, run: standby }]
+expect: [${condition}]
 program:
   app.mjs: |${program}`;
-  await loadPrograms(textOf(head, []));
+  await loadPrograms(textOf(expecting('all serving'), []));
 
-  expect(look(head, ['kill: ann']).texts).toEqual([expect.stringMatching(`^"eve reports role standby" .* ${EXPIRY}`)]);
+  expect(resultOf(expecting('eve reports role standby'), ['kill: ann']).ok).toBe(false);
+  expect(resultOf(expecting('eve reports turn below 6'), ['kill: ann']).ok).toBe(true);
 });
 
-describe('the warning appears', () => {
+describe('a run settles', () => {
   const text = textOf(EPHEMERAL, ['kill: ann']);
-  const WARNING = 'held only because the run ended early';
-  const printedBy = async (...args: string[]): Promise<string> => {
-    const { code, out } = await zablab(['run', ...args]);
-    expect(code).toBe(0);
-    return out;
-  };
 
   test('for a file and a folder', async () => {
     const file = savedAs('early.yaml', text);
 
-    expect(await printedBy(file)).toContain(WARNING);
-    expect(await printedBy(dirname(file))).toContain(WARNING);
+    expect((await zablab(['run', file])).code).toBe(1);
+    expect((await zablab(['run', dirname(file)])).code).toBe(1);
   });
 
-  test('in the library, unless the test acts or compares settings', async () => {
+  test('in the library, unless the test acts', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
     onTestFinished(() => warn.mockRestore());
-    const warned = [expect.objectContaining({ kind: 'too-early', line: 2 })];
 
     const untouched = simulate({ scenario: text });
     await untouched.advance(20_000);
-    expect(untouched.warnings()).toMatchObject(warned);
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining(WARNING));
+    expect(untouched.warnings()).toMatchObject([{ kind: 'failed', line: 2 }]);
 
     const touched = simulate({ scenario: text });
     await touched.advance(2000);
     touched.kill('bob');
     await touched.advance(20_000);
     expect(touched.warnings()).toEqual([]);
+  });
 
-    expect((await runExperiment(text, { seeds: '1..2' })).warnings).toEqual(warned);
-    const varied = `vary: { who: [ann, bob] }\n${textOf(EPHEMERAL, ['kill: $who'])}`;
-    expect((await runExperiment(varied)).warnings).toEqual([]);
+  test('in an experiment', async () => {
+    const { runs } = await runExperiment(
+      `vary: { who: [ann, bob] }\nseeds: 1..1\n${textOf(EPHEMERAL, ['kill: $who'])}`,
+    );
+    expect(runs.map(({ ok }) => ok)).toEqual([false, true]);
   });
 
   test("in the workbench and its editor's margin, unless the run has clicks", () => {
-    const warningsOf = (own: string) => currentWarnings(openSession({ text: own, file: 'test.yaml', event: 0 }));
+    const passes = (own: string): boolean => {
+      const { run, simulation } = activeBranch(openSession({ text: own, file: 'test.yaml', event: 0 }));
+      advanceSimulation(simulation);
+      return buildRunResult(run, simulation).ok;
+    };
     const margin = startLineTrial(openRun(parseScenario(text, 'test.yaml')))(Infinity).results;
 
-    expect(warningsOf(text)).toMatchObject([{ text: expect.stringContaining(WARNING) }]);
-    expect(margin.find(({ line }) => line === 2)?.warning).toContain(WARNING);
-    expect(warningsOf(`${text}clicks: [{ kill: bob, at: 1s }]`)).toEqual([]);
+    expect(passes(text)).toBe(false);
+    expect(margin.find(({ line }) => line === 2)?.problem).toContain('missing');
+    expect(passes(`${text}clicks: [{ kill: bob, at: 3s }]`)).toBe(true);
   });
 });
 
-describe('a warning appears if and only if a minute of waiting fails the run', () => {
+describe("a run's verdict is the same as after a minute of waiting", () => {
   const FAULTS = [
     'kill: ann',
     'pause: ann',
@@ -230,14 +214,7 @@ describe('a warning appears if and only if a minute of waiting fails the run', (
     const seed = String(i);
     return CONDITIONS.filter((condition) => {
       const head = `expect: [${condition}]`;
-      const { ok, texts } = look(head, lines, seed);
-      if (!ok) return false;
-
-      const isWarned = texts.length > 0;
-      return (
-        isWarned === passes(head, [...lines, 'wait: 1min'], seed) ||
-        (isWarned && passes(head, [...lines, waitIn(texts[0])], seed))
-      );
+      return resultOf(head, lines, { seed }).ok !== resultOf(head, [...lines, 'wait: 1min'], { seed, ...UNSETTLED }).ok;
     }).map((condition) => `seed ${seed}: ${lines.join(', ')}: ${condition}`);
   };
 

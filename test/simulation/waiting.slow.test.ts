@@ -9,6 +9,7 @@ import { parseCondition } from '../../src/scenario/condition.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseConditions } from '../../src/scenario/run-condition.ts';
 import { allConditionsHold, runContextOf } from '../../src/simulation/conditions/run-conditions.ts';
+import { endsWait } from '../../src/simulation/conditions/stale-beliefs.ts';
 import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
 import { LiveScript } from '../../src/simulation/live-script.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
@@ -83,9 +84,11 @@ test.for(everyNth(CONDITIONS, 3, 1))('every wait for "%s" ends at the same time'
     (sim) => () => allConditionsHold(runContextOf(sim), parseConditions(condition)),
   );
 
-  const control = stopOfWatcher(scenario, (sim) =>
-    new LiveScript({ ensemble: () => sim.ensemble, act: () => [] }).testOf(parseCondition(condition)!),
-  );
+  const control = stopOfWatcher(scenario, (sim) => {
+    const parsed = parseCondition(condition)!;
+    const scope = new LiveScript({ ensemble: () => sim.ensemble, act: () => [] }).scopeFor(parsed);
+    return () => endsWait(sim.ensemble, parsed, scope);
+  });
   const search = stopOfWatcher(scenario, (sim) => {
     const { sees } = makeStopConditionChecker(parseStopCondition(sim.ensemble, condition), runContextOf(sim));
     // A search looks for a change, so it skips a condition that already holds.

@@ -12,7 +12,6 @@ import { startLineTrial } from '../../src/simulation/line-results.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { openSimulation } from '../../src/simulation/simulation.ts';
-import { withEarlyEndWarnings } from '../../src/simulation/warnings/early-end.ts';
 import { exportWarning, formatWarning, type WarningKind } from '../../src/simulation/warnings/warning.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { currentWarnings } from '../../web/worker/warnings.ts';
@@ -44,11 +43,6 @@ const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = 
   ['unchecked-failure', 'a: deleteall /x', 'a: ls -R /k'],
   ['no-effect', 'resume: s1', 'pause: s1, wait: 1ms, resume: all'],
   ['no-effect', 'isolate: s1, heal', 'isolate: s1, wait: 1ms, heal'],
-  [
-    'no-effect',
-    'pause: leader, until: leader elected, wait: 1ms, calm',
-    'pause: follower, until: leader elected, wait: 1ms, calm',
-  ],
   [
     'no-samples',
     'workload: { clients: app1, do: get /x, rate: 2/s }',
@@ -146,13 +140,9 @@ test("the library reports a test's own fault until it fires", async () => {
 const READS = 'workload: { clients: a, do: ls /, rate: 2/s';
 
 test.for([
-  [`${READS}, for: 60s }`, 'ran for only 2s of its 1min, because the run ended. Add "wait: 1min"'],
-  [`${READS}, for: 9s }, wait: 3s`, 'only 5s of its 9s'],
-  [`${READS}, for: 9s }, a: get /k`, 'only part of its 9s'],
   [`${READS} }`, 'only 2s,'],
   ['chaos: { every: 5s, faults: [loss] }', 'only 2s,'],
   [`${READS}, for: 2s }`, null],
-  [`${READS}, for: 9s }, wait: 1s, workload: { clients: a, rate: 0/s }`, null],
   ['a: create -t 5000 /t x', 'extendedTypesEnabled'],
 ] as const)('a warning names what the script lacks: %s', ([lines, expected]) => {
   expect(warningsOf(scenarioWith([lines])).map(({ text }) => text)).toEqual(
@@ -163,17 +153,11 @@ test.for([
 test.for([
   ['a: create /k'],
   ['until: all serving', 'a: create /k/l/m'],
-  ['until: all serving', 'pause: a', 'wait: 1s'],
   ['until: all serving', 'restart: s1', 'restart: s2'],
   ['wait: 3s', 'move: { client: a, to: s2 }', 'kill: s2'],
-  ['wait: 3s', `${READS}, for: 9s }`],
-  ['wait: 3s', 'a: create -e /e', 'kill: a'],
 ])('the lines that a warning advises make it go away (%#)', (lines) => {
-  const run = (script: readonly string[]) => {
-    const ending = script.includes('kill: a') ? 'expect: [/e exists on leader]' : '';
-    const opened = open(`clients: [a]\n${ending}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`);
-    return withEarlyEndWarnings(opened, runToEnd(opened)).warnings;
-  };
+  const run = (script: readonly string[]) =>
+    warningsOf(`clients: [a]\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`);
 
   const advised = run(lines).flatMap(({ advisedLines = [] }) => advisedLines);
   const at = (position: string, index?: number): string[] =>

@@ -1,9 +1,6 @@
 /** The warnings of the open run. */
 import type { Run } from '../../src/simulation/run-scenario.ts';
-import { buildRunResult } from '../../src/simulation/result.ts';
-import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { advanceSimulation, forkSimulation, hasEnded } from '../../src/simulation/simulation.ts';
-import { withEarlyEndWarnings } from '../../src/simulation/warnings/early-end.ts';
 import { listWarnings } from '../../src/simulation/warnings/list-warnings.ts';
 import type { RunWarning } from '../../src/simulation/warnings/warning.ts';
 import { activeBranch, type Session } from './session.ts';
@@ -23,13 +20,8 @@ export function currentWarnings(session: Session): readonly RunWarning[] {
   if (isUntouched && !atEnd.has(run)) {
     const ahead = forkSimulation(simulation);
     advanceSimulation(ahead, { events: EVENTS_MAX });
-    atEnd.set(run, hasEnded(ahead) ? listFinalWarnings(run, ahead) : null);
+    atEnd.set(run, hasEnded(ahead) ? listWarnings(run, ahead, true) : null);
   }
 
   return (isUntouched ? atEnd.get(run) : null) ?? listWarnings(run, simulation, hasEnded(simulation));
-}
-
-function listFinalWarnings(run: Run, ended: ScenarioSimulation): readonly RunWarning[] {
-  const { ensemble, monitor } = ended;
-  return withEarlyEndWarnings({ ...run, ensemble, monitor }, buildRunResult(run, ended)).warnings;
 }

@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount, pluralize } from '../../base/english.ts';
-import { countRuns, isOneScript, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';
+import { countRuns, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';
 import { crashedOutcome, type RunOutcome } from '../../experiment/outcome.ts';
 import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../../experiment/summary.ts';
@@ -82,7 +82,6 @@ function makeTask(
     file: experiment.file,
     options: { ...options, ...overrides },
     wanted,
-    looksAhead: isOneScript(experiment),
   };
 }
 

@@ -122,7 +122,7 @@ async function explainFindings(
   const whys = new Map<SweepFinding, string>();
   for (const finding of findings) {
     if (await terminal.breathe()) break;
-    const run = openRun(parseScenario(finding.repro, finding.file ?? 'scenario'), options);
+    const run = openRun(parseScenario(finding.repro, finding.file ?? 'scenario'), { ...options, settles: false });
     const why = await explainFailedLine(
       run,
       options,

@@ -13,7 +13,6 @@ import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
-import { withEarlyEndWarnings } from '../../simulation/warnings/early-end.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 
@@ -75,8 +74,7 @@ export async function executeRun(
     progress.clear();
   }
 
-  const plain = buildRunResult(run, simulation);
-  const result = isComplete ? withEarlyEndWarnings(run, plain) : plain;
+  const result = buildRunResult(run, simulation);
   return { result, simulation, isComplete, wallMs: performance.now() - start };
 }
 

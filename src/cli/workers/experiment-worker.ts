@@ -22,7 +22,6 @@ export interface ExperimentTask extends RunKey {
   readonly options: Pick<RunOptions, 'preset' | 'mutations' | 'untilUs' | 'check' | 'mode' | 'dataMbMax'>;
   /** What to report: the run's outcome, its requests, or the bugs that cause this violation of it. */
   readonly wanted: 'outcome' | 'latencies' | Violation;
-  readonly looksAhead: boolean;
 }
 
 export type ExperimentReport =
@@ -60,7 +59,7 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
     guardHeap();
     const [scenario, options] = await readTask(task);
     if (task.wanted === 'outcome') {
-      return { outcome: measureRun(task.setting, openRun(scenario, options), { looksAhead: task.looksAhead }) };
+      return { outcome: measureRun(task.setting, openRun(scenario, options)) };
     }
 
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };

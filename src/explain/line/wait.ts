@@ -8,7 +8,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { describeActualState } from '../../simulation/conditions/actual-state.ts';
-import { conditionHolds, type ConditionScope } from '../../simulation/conditions/evaluate-condition.ts';
+import { endsWait, type WaitScope } from '../../simulation/conditions/stale-beliefs.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceTimeTo, openSimulation } from '../../simulation/simulation.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';
@@ -25,7 +25,7 @@ import { shortenHistory } from './shorten.ts';
 
 export interface UnmetCondition {
   readonly condition: Condition;
-  readonly scope: ConditionScope;
+  readonly scope: WaitScope;
   /** The state that the wait ended in. */
   readonly found: string;
 }
@@ -59,7 +59,7 @@ export function* explainWait(
   }
 
   const account = accountForCondition(scene, unmet.condition, unmet.scope);
-  const isMet = (later: Ensemble): boolean => conditionHolds(later, unmet.condition, unmet.scope);
+  const isMet = (later: Ensemble): boolean => endsWait(later, unmet.condition, unmet.scope);
 
   // Real clients would fall silent in a copy of the run.
   const canForesee = ensemble.outside === null;

@@ -5,6 +5,7 @@ import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { conditionHolds } from '../../simulation/conditions/evaluate-condition.ts';
+import { endsWait } from '../../simulation/conditions/stale-beliefs.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import type { Account } from '../line/account.ts';
 import { causeOf, type Cause, type Prospect } from '../line/cause.ts';
@@ -44,9 +45,9 @@ export function examineWait(scene: Scene, line: ScriptLine | undefined): Unfinis
   if (condition === null) return null;
 
   const scope = scriptStateOf(scene.ensemble.world);
-  const isOver = (later: Ensemble): boolean => conditionHolds(later, condition, scope);
-  if (isOver(scene.ensemble)) return null;
+  if (conditionHolds(scene.ensemble, condition, scope)) return null;
 
+  const isOver = (later: Ensemble): boolean => endsWait(later, condition, scope);
   return { account: accountForCondition(scene, condition, scope), prospect: { from: scene.ensemble, isOver } };
 }
 

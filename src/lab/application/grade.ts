@@ -129,7 +129,7 @@ function findFirstFailure(lab: ApplicationLab, scenarios: readonly PublicScenari
 
 /** Runs a scenario that has its programs in it. Returns null if it passes. */
 export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario): Failure | null {
-  const run = openRun(parseScenario(text, file));
+  const run = openRun(parseScenario(text, file), { settles: false });
   const names = makeNameLookup(run.ensemble);
   const clues = makeClues(submissionFileName(lab));
   let lineFailedAt: number | undefined;

@@ -89,7 +89,7 @@ function selectorOf({ process, skip }: Write): PlainMapping {
 
 /** Returns the writes of the programs that allow faults. */
 function listWrites(scenario: Scenario): Write[] {
-  const run = openRun(scenario);
+  const run = openRun(scenario, { settles: false });
   const processes = listProcesses(run.ensemble).filter((process) =>
     FAULTS.some(({ kind }) => allowsFault(process, kind)),
   );

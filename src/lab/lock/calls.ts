@@ -59,10 +59,8 @@ export function playLock(
   file: string,
   onEnd?: (call: LockCall, run: Run) => void,
 ): PlayedRun {
-  const run = openRun(
-    parseScenario(withSimpleTiming(text), file),
-    submission === null ? {} : { mutations: [submission.mutation] },
-  );
+  const code = submission === null ? {} : { mutations: [submission.mutation] };
+  const run = openRun(parseScenario(withSimpleTiming(text), file), { ...code, settles: false });
   const calls: LockCall[] = [];
   const simulation = openSimulation(run, ({ world }) => {
     if (world.record.notes.length > 0) recordCalls(run, world, calls, onEnd);

@@ -21,7 +21,7 @@ export function playScript(
   options: RunOptions,
   onEvent: ScenarioSimulation['onEvent'] = null,
 ): StartingPoint {
-  const simulation = openSimulation(openRun(scenario, options), onEvent);
+  const simulation = openSimulation(openRun(scenario, { ...options, settles: false }), onEvent);
   advanceSimulation(simulation, {
     stops: () => simulation.monitor.outcome.quietSince !== null && !hasPendingWork(simulation),
   });
@@ -38,7 +38,7 @@ export function playToEvent(
   event: number,
   onEvent: ScenarioSimulation['onEvent'] = null,
 ): StartingPoint {
-  const simulation = openSimulation(openRun(scenario, options), onEvent);
+  const simulation = openSimulation(openRun(scenario, { ...options, settles: false }), onEvent);
   advanceSimulation(simulation, { until: Infinity, events: event });
   return { scenario, simulation };
 }

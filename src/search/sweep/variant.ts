@@ -52,7 +52,7 @@ export function runVariant(
   );
 
   const scenario = parseScenario(text, file);
-  const run = openRun(scenario, options);
+  const run = openRun(scenario, { ...options, settles: false });
   const { mishaps, effective, onEvent } = watchScript(scenario);
   const { expectations, unexpected } = runToEnd(run, ({ world }) => onEvent(world));
   const ownOffset = (place: SourceLocation): number | null => originalOffset(offsetAt(text, place), insertions);

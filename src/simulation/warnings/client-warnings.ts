@@ -8,11 +8,8 @@ import { formatDuration } from '../../base/duration.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isQuorumPossible } from '../../ensemble/health.ts';
-import { clientRefAt } from '../../ensemble/memory.ts';
 import { strandedClients } from '../../ensemble/names.ts';
 import { hasEditedSettings } from '../../ensemble/server-program.ts';
-import { canRoundTrip } from '../../kernel/link-path.ts';
 import { unknownPeerFailure } from '../../programs/calls.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { atLine } from '../../text/narration/programs.ts';
@@ -29,13 +26,8 @@ export function groupOfEvent(scenario: Scenario, ensemble: Ensemble): string {
   return client.group ?? client.name;
 }
 
-/** Whether waiting can get the client a connection. */
-export function canConnect(ensemble: Ensemble, node: number): boolean {
-  const { world } = ensemble;
-  const { servers } = peek(world.parts, clientRefAt(world, node)).hosts;
-  return (
-    isQuorumPossible(ensemble) && servers.some((server) => isUp(ensemble, server) && canRoundTrip(world, node, server))
-  );
+export function waitForClients(names: readonly string[]): string {
+  return `until: ${names.join(', ')} ${names.length > 1 ? 'are' : 'is'} connected`;
 }
 
 /** Only a timeout that the scenario asks for counts. */

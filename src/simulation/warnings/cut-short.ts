@@ -1,13 +1,13 @@
-/** Warnings about background activity that the script didn't wait for. */
+/** Warnings about background activity or a timeout that outlasts the run. */
 
 import { formatDuration } from '../../base/duration.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
-import type { EnteredLine } from './early-faults.ts';
-import { lineAfter, type RunWarning } from './warning.ts';
+import { listFinalConditions } from '../settling/final-conditions.ts';
+import { horizonUs } from '../settling/running-timeouts.ts';
+import type { EnteredLine } from './script-account.ts';
+import type { RunWarning } from './warning.ts';
 
-/** Verbs that take equally long with every seed. */
-const FIXED_TIME_VERBS: readonly string[] = ['wait', 'workload', 'say', 'check'];
 /** A last line that got more time than this was given it on purpose. */
 const BRIEF_US = 2_000_000;
 
@@ -20,32 +20,24 @@ export function cutShortWarnings(
   if (monitor.endsAt(false) === -Infinity) return [];
   if (decided.some(({ ok, place }) => !ok && lines.some((line) => line.place === place))) return [];
 
-  const end = Math.max(world.now, monitor.endsAt(false));
-  const warning = ({ line }: EnteredLine, ran: string, advice: string): RunWarning => ({
-    kind: 'unfinished',
-    text: `"${line.text}" ran for only ${ran}, because the run ended. Add ${advice} after it`,
-    place: line.place,
-  });
-
-  const timed = account.timedWorkloads.flatMap((entered) => {
-    const { line, at, acted, endsAt } = entered;
-    const isInForce = acted.some(
-      ({ action }) =>
-        action.type === 'workload' &&
-        action.nodes.some((node) => monitor.measurements.workloads.get(action.name)?.clients.get(node)?.to === endsAt),
-    );
-    if (endsAt <= end || !isInForce) return [];
-
-    const isFixed = lines.slice(lines.indexOf(line)).every(({ verb }) => FIXED_TIME_VERBS.includes(verb));
-    const planned = formatDuration(endsAt - at);
-    const ran = `${isFixed ? formatDuration(end - at) : 'part'} of its ${planned}`;
-    const wait = `wait: ${planned}`;
-    return { ...warning(entered, ran, `"${wait}"`), advisedLines: [lineAfter(line, wait)] };
-  });
-
   const last = account.previous;
-  if (last === null || last.line !== lines.at(-1) || !isEndless(last) || end - last.at > BRIEF_US) return timed;
-  return [...timed, warning(last, formatDuration(end - last.at), 'a "wait"')];
+  if (last === null || last.line !== lines.at(-1) || !isEndless(last)) return [];
+
+  const ranUs = Math.max(world.now, monitor.endsAt(false)) - last.at;
+  if (ranUs > BRIEF_US) return [];
+
+  const text = `"${last.line.text}" ran for only ${formatDuration(ranUs)}, because the run ended. Add a "wait" after it`;
+  return [{ kind: 'unfinished', text, place: last.line.place }];
+}
+
+export function unsettledWarnings(scenario: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {
+  const { settling, traced } = monitor.outcome;
+  const [first] = settling?.isUncertain === true ? listFinalConditions(scenario, traced) : [];
+  if (first === undefined) return [];
+
+  const wait = `wait: ${formatDuration(horizonUs(ensemble))}`;
+  const text = `the run may have ended before a timeout did, and Zablab couldn't look far enough ahead to tell whether its expectations last. Add "${wait}" to the script to find out`;
+  return [{ kind: 'too-early', text, place: first.place, advisedLines: [{ text: wait, position: 'end' }] }];
 }
 
 function isEndless({ line }: EnteredLine): boolean {

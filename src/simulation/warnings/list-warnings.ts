@@ -3,19 +3,18 @@
 import { actionToScriptLine } from '../../actions/line.ts';
 import { serverProgramOf } from '../../ensemble/server-program.ts';
 import type { World } from '../../kernel/world.ts';
-import { currentMeasurements } from '../../measurements/measure.ts';
 import { describeAssumedReleases } from '../../mutations/releases.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import { formatInlineValue } from '../../scenario/inline-value.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { expectedViolations } from '../outcome.ts';
+import { expectedViolations, measurementsAt } from '../outcome.ts';
 import { listNamedReleases } from '../releases.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { hasOwnMutations } from '../verdict.ts';
 import { alternativeWarnings } from './alternatives.ts';
 import { unstartedPrograms } from './client-warnings.ts';
-import { cutShortWarnings } from './cut-short.ts';
+import { cutShortWarnings, unsettledWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings, withoutExplained } from './figure-warnings.ts';
 import { differingListsWarnings } from './member-warnings.ts';
 import { finalMisleadingPassWarnings } from './misleading-passes.ts';
@@ -91,11 +90,12 @@ function assumedReleaseWarnings({ scenario, preset }: Run, { ensemble }: Scenari
 
 function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunWarning[] {
   const { ensemble, monitor } = simulation;
-  const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
+  const measurements = measurementsAt(monitor, ensemble, ensemble.world.now);
   return [
     ...unfiredFaults(scenario, simulation),
     ...monitor.outcome.account.moves.flatMap((move) => interruptedMoveWarning(move) ?? []),
     ...cutShortWarnings(scenario, simulation),
+    ...unsettledWarnings(scenario, simulation),
     ...[monitor.outcome.account.shortChaos ?? []].flat(),
     ...figureWarnings(scenario, withoutExplained(measurements, monitor.outcome.account.warnings)),
     ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members')

@@ -17,8 +17,8 @@ import type { MessageRule } from '../../kernel/network-state.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
-import { canConnect } from './client-warnings.ts';
-import { waitForClients } from './early-faults.ts';
+import { canConnect } from '../conditions/first-sessions.ts';
+import { waitForClients } from './client-warnings.ts';
 import { lineBefore, type RunWarning } from './warning.ts';
 
 /** A script's fault, and how things stood when its line ran. */

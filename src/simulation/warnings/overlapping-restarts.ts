@@ -3,7 +3,7 @@
 import { affectedNodes } from '../../actions/line.ts';
 import { isUp } from '../../actions/server-ref.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { EnteredLine } from './early-faults.ts';
+import type { EnteredLine } from './script-account.ts';
 import { lineAfter, type RunWarning } from './warning.ts';
 
 /** Call this when a line has ended. `previous` is the last line that acted before it. */

@@ -20,24 +20,22 @@ import { sourceLineText } from '../../text/narration/programs.ts';
 import { callerReply } from '../../zookeeper/client/caller-reply.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
+import { canConnect } from '../conditions/first-sessions.ts';
 import { scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
 import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
 import {
   withoutOldTimeout,
-  canConnect,
   changedTimeoutWarning,
   groupOfEvent,
   serverOrderWarnings,
   strandedWarning,
   unknownPeerWarning,
+  waitForClients,
 } from './client-warnings.ts';
 import { copiedFaultWarning } from './copied-fault.ts';
-import { deposedServerWarning } from './deposed-servers.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
-import { checkEarlyFault, listNewcomers, waitForClients, type EnteredLine, type Newcomer } from './early-faults.ts';
-import { idleWaitWarning } from './idle-waits.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
 import { misreadValues } from './misread-values.ts';
 import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
@@ -55,6 +53,12 @@ import { silentHostWarning } from './silent-hosts.ts';
 import { explainUnmatchable } from './unmatchable-faults.ts';
 import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
 import { lineBefore, NO_PLACE, type RunWarning } from './warning.ts';
+
+export interface EnteredLine {
+  readonly line: ScriptLine;
+  readonly at: number;
+  readonly acted: readonly ActionNote[];
+}
 
 /** A fault that waits for a matching packet. */
 export interface ArmedRule {
@@ -81,8 +85,6 @@ export interface ScriptAccount {
   previous: EnteredLine | null;
   /** The workload lines that ran at the same moment as the latest one. */
   workloads: readonly EnteredLine[];
-  /** The workload lines whose `for` may not have passed yet. */
-  timedWorkloads: readonly (EnteredLine & { readonly endsAt: number })[];
   unfired: readonly ArmedRule[];
   faults: FaultWatch;
   warnings: readonly RunWarning[];
@@ -93,7 +95,6 @@ export interface ScriptAccount {
   unmatchedTerms: readonly UnmatchedTerm[];
   idlePeriods: readonly IdlePeriods[];
   oversizedSessions: readonly string[];
-  newcomers: readonly Newcomer[];
   moves: readonly PendingMove[];
   /** The warning for a `chaos` line, until a timeout disproves it. */
   shortChaos: RunWarning | null;
@@ -133,7 +134,6 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     current: null,
     previous: null,
     workloads: [],
-    timedWorkloads: [],
     unfired: [],
     faults: NO_FAULTS_WATCHED,
     warnings: [],
@@ -143,7 +143,6 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     unmatchedTerms: openTerms(scenario),
     idlePeriods: [],
     oversizedSessions: [],
-    newcomers: listNewcomers(scenario),
     moves: [],
     shortChaos: null,
     exits: [],
@@ -212,10 +211,6 @@ function onMoveProgress(account: ScriptAccount, node: number, note: EventNote): 
 }
 
 function onSession(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble, timeoutMs: number): void {
-  const { nodes, record } = ensemble.world;
-  if (account.newcomers.length > 0) {
-    account.newcomers = account.newcomers.filter(({ name }) => name !== nodes[record.node]?.name);
-  }
   account.warnings = withoutOldTimeout(account.warnings, scenario, ensemble);
   warn(account, changedTimeoutWarning(scenario, ensemble, timeoutMs));
 }
@@ -258,7 +253,6 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     }
 
     if (note.type === 'script' && note.what === 'reached' && current !== null) {
-      warn(account, deposedServerWarning(ensemble, current.line, script.bindings));
       warn(account, earlierExpiryWarning(ensemble, current.line, script.bindings));
     }
 
@@ -276,12 +270,8 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   if (current === null || lines[script.line] === current.line) return;
 
   warn(account, overlappingRestartWarning(ensemble, current, previous));
-  const early = checkEarlyFault(scenario, ensemble, account.newcomers, current);
-  account.newcomers = early.newcomers;
-  warn(account, early.warning);
 
   const before = previous?.at === world.now ? previous : null;
-  if (before !== null) warn(account, idleWaitWarning(scenario, ensemble, current, before));
   const problem = findIdleLine(ensemble, current, before);
   if (problem !== null) {
     warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
@@ -290,10 +280,6 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   }
 
   if (current.line.verb === 'workload') onWorkload(account, current);
-  if (current.line.verb === 'workload' && current.line.value.for !== undefined) {
-    const running = account.timedWorkloads.filter(({ endsAt }) => endsAt > world.now);
-    account.timedWorkloads = [...running, { ...current, endsAt: world.now + current.line.value.for }];
-  }
 
   if (current.acted.length > 0) account.previous = current;
   account.current = null;

@@ -56,13 +56,13 @@ test('the command beside each run repeats exactly that run', async () => {
   }
 });
 
-test('seeds share the warning about a pass that depends on the end', () => {
+test('the run of each seed settles', () => {
   const file = join(newFolder(), 'early.yaml');
   writeFileSync(file, 'script: [until: all serving, power-loss: followers]\nexpect: [leader serving]');
   const { code, out } = built('run', file, '--seeds', '1..3', '--jobs', '1');
 
-  expect(code).toBe(0);
-  expect(out).toMatch(/ended early.*\n *in 3 of 3 runs/);
+  expect(code).toBe(1);
+  expect(out).toContain('leader serving');
 });
 
 test("a folder's experiments run in full, and count as one result each", () => {

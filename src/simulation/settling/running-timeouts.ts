@@ -23,6 +23,8 @@ const PLAIN_VERBS: ReadonlySet<ScriptLine['verb']> = new Set([
   ...(['open', 'close', 'disconnect', 'expire', 'lose-reply', 'lose-request'] as const),
 ]);
 
+const MINUTE_US = 60_000_000;
+
 /** Whether every process has drawn its conclusions from the script's faults. When in doubt, it's false. */
 export function isSettled(ensemble: Ensemble, lines: readonly ScriptLine[]): boolean {
   if (!lines.every(({ verb }) => PLAIN_VERBS.has(verb))) return false;
@@ -114,6 +116,11 @@ export function allTimeoutsUs(ensemble: Ensemble): number {
     ({ syncUs, initUs, sessionUs, tickUs }) => syncUs + initUs + (sessionUs * 4) / 3 + 4 * tickUs,
   );
   return Math.max(...totals) + Math.max(...ensemble.servers.map((server) => longestZnodeLifeUs(ensemble, server)));
+}
+
+/** The longest that a run waits for its ensemble to settle. */
+export function horizonUs(ensemble: Ensemble): number {
+  return Math.ceil(allTimeoutsUs(ensemble) / MINUTE_US) * MINUTE_US;
 }
 
 function listTimeouts(ensemble: Ensemble) {

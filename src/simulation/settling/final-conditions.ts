@@ -2,20 +2,18 @@
 
 import { notesOf } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { affirmed, CLIENT_STATES, parseCondition, type Condition } from '../../scenario/condition.ts';
+import { affirmed, parseCondition, type Condition } from '../../scenario/condition.ts';
 import { matchesCountRange } from '../../scenario/count-range.ts';
 import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
 import { conditionHolds, readCondition } from '../conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../driver.ts';
 import { formatNoteMatch, matchesNote } from '../note-match.ts';
-import type { Run } from '../run-scenario.ts';
-import type { Topic } from './timeout-events.ts';
 
 export interface FinalCondition {
   readonly kind: 'state' | 'always' | 'trace';
-  readonly topic: Topic;
   readonly text: string;
   readonly place: SourceLocation;
   /** Whether the run would pass if it ended now. It counts notes, so call it once for each event that has any. */
@@ -24,34 +22,18 @@ export interface FinalCondition {
 
 /** These are about one event, so they never last. */
 const MOMENTARY: ReadonlySet<Condition['is']> = new Set(['noted', 'did', 'new-owner', 'in-flight']);
-const ABOUT_ROLES: ReadonlySet<Condition['is']> = new Set([
-  'leader-elected',
-  'new-leader',
-  'state',
-  'at-least',
-  'serving',
-  'same',
-  'epoch',
-]);
 /** The values of mntr that describe a state. The others are measurements, which change with every heartbeat. */
 const STATE_METRIC = /followers$|learners$|observers$|alive_connections$|sessions$|^(?:ephemerals|znode|watch)_count$/;
 
-export function listFinalConditions({ scenario, monitor }: Run): FinalCondition[] {
+/** `traced` says how far each `trace` and `order` has come. */
+export function listFinalConditions(scenario: Scenario, traced: readonly number[]): FinalCondition[] {
   const { document, placeOf } = scenario;
   const { expect = [], eventually = [], always = [] } = document;
 
   const onState = (kind: 'state' | 'always', text: string, place: SourceLocation): FinalCondition[] => {
     const condition = parseLimit(text, scenario) === null ? parseCondition(text) : null;
     if (condition === null || !describesState(affirmed(condition))) return [];
-    return [
-      {
-        kind,
-        topic: topicOf(affirmed(condition)),
-        text,
-        place,
-        holds: kind === 'state' ? makeStateTest(condition) : makeAlwaysTest(condition),
-      },
-    ];
+    return [{ kind, text, place, holds: kind === 'state' ? makeStateTest(condition) : makeAlwaysTest(condition) }];
   };
 
   const inExpect = expect.flatMap((entry, i) => {
@@ -59,7 +41,8 @@ export function listFinalConditions({ scenario, monitor }: Run): FinalCondition[
     if ('before' in entry) return [];
 
     const place = placeOf(['expect', i]);
-    if ('trace' in entry) return onTrace(entry, monitor.outcome.traced[i] ?? 0, place);
+    if ('trace' in entry) return onTrace(entry, traced[i] ?? 0, place);
+    if ('order' in entry) return onOrder(entry, traced[i] ?? 0, place);
     return 'state' in entry ? onState('state', entry.state, place) : [];
   });
 
@@ -72,13 +55,6 @@ export function listFinalConditions({ scenario, monitor }: Run): FinalCondition[
 
 function describesState(condition: Condition): boolean {
   return condition.is === 'metric' ? STATE_METRIC.test(condition.metric) : !MOMENTARY.has(condition.is);
-}
-
-function topicOf(condition: Condition): Topic {
-  if (condition.is === 'connected-to' || ('state' in condition && CLIENT_STATES.includes(condition.state))) {
-    return 'connection';
-  }
-  return ABOUT_ROLES.has(condition.is) ? 'role' : 'data';
 }
 
 function makeStateTest(condition: Condition): FinalCondition['holds'] {
@@ -97,7 +73,7 @@ function onTrace(
   place: SourceLocation,
 ): FinalCondition[] {
   const { trace, times = '1+', after = 0 } = entry;
-  if (matchesCountRange(times, Infinity)) return [];
+  if (matchesCountRange(times, countSoFar) && matchesCountRange(times, Infinity)) return [];
 
   let count = countSoFar;
   const holds = (ensemble: Ensemble): boolean => {
@@ -109,5 +85,25 @@ function onTrace(
     return matchesCountRange(times, count);
   };
 
-  return [{ kind: 'trace', topic: 'data', text: `trace: ${formatNoteMatch(trace)}, ${times} times`, place, holds }];
+  return [{ kind: 'trace', text: `trace: ${formatNoteMatch(trace)}, ${times} times`, place, holds }];
+}
+
+function onOrder(
+  { order }: Extract<Expectation, { order: unknown }>,
+  stepsSoFar: number,
+  place: SourceLocation,
+): FinalCondition[] {
+  if (stepsSoFar >= order.length) return [];
+
+  let steps = stepsSoFar;
+  const holds = (ensemble: Ensemble): boolean => {
+    const { bindings } = scriptStateOf(ensemble.world);
+    for (const note of notesOf(ensemble.world.record)) {
+      const next = order[steps];
+      if (next !== undefined && matchesNote(next, note, ensemble, bindings)) steps += 1;
+    }
+    return steps >= order.length;
+  };
+
+  return [{ kind: 'trace', text: `order: ${order.map(formatNoteMatch).join(', then ')}`, place, holds }];
 }

@@ -1,0 +1,132 @@
+// A script's waits and its first fault mean what their author meant.
+
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../src/library/simulate.ts';
+import type { RunOptions } from '../../src/simulation/run-scenario.ts';
+import { runText } from '../support/run-text.ts';
+
+const SERVING = 'until: all serving';
+const ALICE = 'clients: [alice]';
+const STORED = "traceVersion: '0.16.0'";
+
+function failuresOf(head: string, script: readonly string[], options: RunOptions = {}): string[] {
+  const { expectations } = runText(head, script, options).result;
+  return expectations.flatMap(({ ok, text, mismatch, found }) => (ok ? [] : `${text}: ${mismatch ?? found}`));
+}
+
+describe("a wait doesn't accept a belief that was already wrong", () => {
+  const SETUP = [SERVING, 'alice: create /a 1'];
+  const WRITE = '{ alice: set /a 2, expect: ok }';
+  const failover = (head: string, lines: readonly string[]): number | null | undefined =>
+    runText(head, [SERVING, ...lines]).result.measurements.find(({ name }) => name === 'failover')?.value;
+
+  test.for([
+    ['kill: leader', 'alice is connected'],
+    ['stop: leader', '1 of alice are connected'],
+    ['kill: s3', 'alice is connected to all'],
+    ['pause: leader', 'alice is connected'],
+    ['expire: alice', 'alice is connected'],
+    ['break: [alice, s1]', 'alice is connected'],
+  ] as const)('a write succeeds after "%s" and "until: %s"', ([fault, condition]) => {
+    const head = 'clients: [{ name: alice, servers: s1, curator: true, timeout: 30s }]';
+    expect(failuresOf(head, [...SETUP, fault, `until: ${condition}`, WRITE])).toEqual([]);
+  });
+
+  test.for([
+    ['stop: leader', 'leader elected'],
+    ['isolate: leader', 'leader elected'],
+    ['kill: s3', 's1, s2 serving'],
+    ['kill: s3', '2 of all serving'],
+  ] as const)('after "%s", "until: %s" ends in the next epoch', ([fault, condition]) => {
+    const script = [SERVING, fault, `until: ${condition}`, 'check: leader has currentEpoch 2'];
+    expect(failuresOf('', script)).toEqual([]);
+  });
+
+  test('a deposed leader has to rejoin', () => {
+    const lines = [SERVING, 'isolate: s3', 'until: new leader', 'heal: all', SERVING, 'check: s3 is FOLLOWING'];
+    expect(failuresOf('ensemble: { tickTime: 3s }', lines)).toEqual([]);
+  });
+
+  test.for([
+    ['isolate: s1', 'leader elected', 0],
+    ['isolate: s1', '2 of all serving', 0],
+    ['{ isolate: leader, for: 1s }', 'leader elected', 1_000_000],
+  ] as const)('after "%s", "until: %s" accepts what is right', ([fault, condition, us]) => {
+    expect(failover('', [fault, `{ until: ${condition}, measure: failover }`])).toBe(us);
+  });
+
+  test('a check asks what a process believes', () => {
+    expect(failuresOf(ALICE, [...SETUP, 'isolate: leader', 'check: [all serving, alice is connected]'])).toEqual([]);
+  });
+
+  test('a wait that times out names the processes', () => {
+    expect(failuresOf('', [SERVING, 'isolate: s1', '{ until: all serving, within: 1s }'])).toEqual([
+      expect.stringMatching(/Still waiting after 1.* \(s1 hasn't noticed a fault yet\)/),
+    ]);
+  });
+
+  test('a counterexample of 0.16.0 keeps its timing', () => {
+    expect(failover(STORED, ['stop: leader', '{ until: leader elected, measure: failover }'])).toBe(0);
+  });
+
+  test('in the library', async () => {
+    const sim = simulate({ clients: ['alice'] });
+    sim.kill('leader');
+    await sim.until('alice is connected');
+    await expect(sim.run(() => sim.clients['alice']!.create('/a'))).resolves.toBe('/a');
+  });
+});
+
+describe("a fault doesn't overtake the clients' first sessions", () => {
+  const APP = 'clients: [{ name: app, count: 3, timeout: 6s }]';
+  const PAUSE = '{ pause: app, for: 20s }';
+
+  /** Returns the number of sessions that were open at the script's last line, and that line's time. */
+  function atLastLine(head: string, script: readonly string[]) {
+    const { notes } = runText(head, script);
+    const last = notes.findLastIndex((note) => note.type === 'script' && note.what === 'entered');
+    const sessions = notes.slice(0, last).filter(({ type }) => type === 'client-session').length;
+    return { sessions, atUs: notes[last]!.atUs };
+  }
+
+  test('so a long pause expires them', () => {
+    expect(failuresOf(`${APP}\nexpect: [app has expired above 2]`, [SERVING, PAUSE])).toEqual([]);
+  });
+
+  test('even after a request', () => {
+    expect(atLastLine(APP, [SERVING, 'app1: ls /', 'kill: leader']).sessions).toBe(3);
+  });
+
+  test.for<[string, string, string[]]>([
+    ['a check', APP, [SERVING, 'check: all serving']],
+    ['a move', APP, [SERVING, 'move: { client: app1, to: s1 }']],
+    ['a fault with "at"', APP, [SERVING, '{ pause: app, at: 1ms }']],
+    ['a fault after another wait', APP, [SERVING, 'wait: 1ms', PAUSE]],
+    ['a fault after another opening', APP, ['until: leader elected', PAUSE]],
+    ['a fault on the handshake', APP, [SERVING, 'hold: { type: CONNECT }', PAUSE]],
+    ['a counterexample of 0.16.0', `${APP}\n${STORED}`, [SERVING, PAUSE]],
+  ])("%s doesn't wait", ([, head, script]) => {
+    expect(atLastLine(head, script).sessions).toBe(0);
+  });
+
+  test.for<[string, string, string[]]>([
+    ["can't reach a server", 'clients: [alice, bob]', ['cut-off: bob']],
+    ["hasn't been started", 'clients: [alice, { name: bob, start: none }]', []],
+    ['is refused', 'ensemble: { servers: 1, maxCnxns: 1 }\nclients: [alice, bob]', []],
+  ])("it doesn't wait for a client that %s", ([, head, before]) => {
+    const { sessions, atUs } = atLastLine(head, [...before, SERVING, 'kill: s1']);
+
+    expect(sessions).toBe(1);
+    expect(atUs).toBeLessThan(6_000_000);
+  });
+});
+
+test('a run waits for a workload\'s "for", unless the workload was stopped', () => {
+  const head = `${ALICE}\nexpect: [alice has confirmed above 25]`;
+  const script = [SERVING, 'alice: create /a 1', 'workload: { clients: alice, do: set /a $n, rate: 1/s, for: 30s }'];
+
+  expect(failuresOf(head, script)).toEqual([]);
+  expect(runText(head, [...script, 'workload: { clients: alice, rate: 0/s }']).result.virtualUs).toBeLessThan(
+    5_000_000,
+  );
+});
