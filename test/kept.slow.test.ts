@@ -9,6 +9,7 @@ import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
 import { checkpointEvents, shortenHash } from '../src/scenario/link.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../src/scenario/share/fragment.ts';
+import { withSimpleTiming } from '../src/scenario/timing.ts';
 import { runToEnd } from '../src/simulation/result.ts';
 import { openRun } from '../src/simulation/run-scenario.ts';
 import { zablab } from './support/command-line.ts';
@@ -98,7 +99,7 @@ test('a recording in which programs are paused and killed replays exactly', asyn
 test("the address of an experiment's page in version 0.4.0 still holds its text", async () => {
   const read = await readLink(textOf('experiment-0.4.0.fragment').trim());
   const text = textOf('experiment.yaml');
-  expect(read).toMatchObject({ isChanged: false, link: { scenario: { text } } });
+  expect(read).toMatchObject({ isChanged: false, link: { scenario: { text: withSimpleTiming(text) } } });
   expect(await zablab(['run', '-', '--set', 'fault=kill', '--seed', '1'], { stdin: text })).toMatchObject({
     code: 0,
   });

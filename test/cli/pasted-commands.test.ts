@@ -71,7 +71,7 @@ test("a link's unknown field is named, and its run still opens", async () => {
 
 test('a link that Zablab wrote has no unknown field', async () => {
   const link: Required<RunLink> = {
-    scenario: { name: 'basics/watch' },
+    scenario: { name: 'basics/watch', hasSimpleTiming: true },
     choices: { seed: '2', preset: 'fixed', mutate: ['none'], mode: 'coarse', until: '5s' },
     clicks: [{ after: 500, at: 1_500_000, line: '{"kill":"leader"}' }],
     origins: { own: [0], chaos: [] },

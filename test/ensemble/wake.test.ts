@@ -7,6 +7,7 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 
 /** The client connects only to the old leader, so its ConnectRequest is the first packet that the leader finds. */
 const text = `name: A leader sleeps
+timing: simple
 ensemble: { servers: 3, tickTime: 200ms }
 clients: [{ name: alice, servers: s3, timeout: 4s }]
 script:

@@ -13,7 +13,7 @@ test('I-SPEC is checked only on request, and names the condition that ZOOKEEPER-
   const scenario = readScenario('bugs/zookeeper-4643');
   expect(runToEnd(openRun(scenario)).properties.map(({ id }) => id)).not.toContain('I-SPEC');
   const { violation } = verdictOf(scenario);
-  expect(violation).toMatchObject({ kind: "adoptEpoch: the leader's history is already on its disk", event: 713 });
+  expect(violation).toMatchObject({ kind: "adoptEpoch: the leader's history is already on its disk", event: 680 });
   expect(violation?.operands).toMatchObject({
     firing: {
       call: 's1 adoptEpoch(epoch 2)',

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { openRun, type Run } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
@@ -152,7 +153,7 @@ test("a write's outcome is unknown only if it was sent", () => {
 
 test('the expiry of a session that no client received names neither an owner nor a timeout', () => {
   const text = /# two-sites.yaml\n([^]*?)```/.exec(readFileSync('docs/scenario-format.md', 'utf8'))?.[1] ?? '';
-  const [expiry] = bookOf(openRun(parseScenario(text, 'two-sites.yaml'))).expiries;
+  const [expiry] = bookOf(openRun(parseScenario(withSimpleTiming(text), 'two-sites.yaml'))).expiries;
   expect(expiry?.reasons.slice(0, 2)).toEqual([
     'No client in this run has ever received the session.',
     "s3 hasn't heard from it since it started tracking the session.",

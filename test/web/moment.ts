@@ -1,6 +1,7 @@
 // Opens a scenario of the page at a given event, as the page's worker does.
 
 import { readFileSync } from 'node:fs';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import type { Frame, FrameRequest } from '../../src/view/frame.ts';
 import type { Inspection } from '../../src/view/inspector/inspect.ts';
 import { treeViewModel, type TreeViewModel, type TreeRequest } from '../../src/view/znodes/view-model.ts';
@@ -47,8 +48,9 @@ export function scenarioText(id: string): string {
   return readFileSync(`scenarios/${id}.yaml`, 'utf8');
 }
 
+/** Tests name events by number, which simple timing keeps as it is. */
 export function sessionAt(id: string, event: number, seed: string | null = null): Session {
-  return openSession({ text: scenarioText(id), file: `${id}.yaml`, seed, event });
+  return openSession({ text: withSimpleTiming(scenarioText(id)), file: `${id}.yaml`, seed, event });
 }
 
 /** Steps forward until the view model satisfies the predicate. */

@@ -3,6 +3,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { withSimpleTiming } from '../../../src/scenario/timing.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 
@@ -21,7 +22,7 @@ function copyOldHunt(edit = (script: string) => script): string {
 
 test('a hunt of a rewritten scenario resumes with its original command, and again with more seeds', async () => {
   const folder = copyOldHunt();
-  const { script } = readHunt(folder);
+  const script = withSimpleTiming(readHunt(folder).script);
 
   for (const runs of [6, 7]) {
     const { code, out, err } = await hunt(folder, 'apps/configuration', `--seeds 1..${runs} --resume`);

@@ -3,6 +3,7 @@ mutations: write-waits-for-old-voters
 check: I-STUCK
 seed: 74
 mode: fine
+timing: simple
 ensemble: { servers: 1, observers: 1, reconfigEnabled: true, skipACL: true }
 until: 20s
 clients:
