@@ -38,7 +38,7 @@ test.for([
   ['traceVersion: 0.16.0', 'simple'],
   ['traceVersion: 0.16.0\nseeds: 1..2', 'simple'],
   ['traceVersion: 0.16.0\ntiming: realistic', 'realistic'],
-  [`traceVersion: ${VERSION}\ntraceHash: 0123456789abcdef`, 'realistic'],
+  [`name: found\ntraceVersion: ${VERSION}\ntraceHash: 0123456789abcdef`, 'realistic'],
 ] as const)('%j has %s timing, and keeps it in a hunt and a sweep', ([text, timing]) => {
   const scenario = parse(text);
   const saved = [text, writeHuntedScript(scenario, {}, []), writeSweptText(scenario, {}, [])];
@@ -80,7 +80,7 @@ test("a link can't ask for an unknown timing", async () => {
 });
 
 test("0.16.0's recording and counterexample keep their traces", async () => {
-  const recording = await zablab(['replay', 'test/kept/partition-0.16.0.ndjson']);
+  const recording = await zablab(['replay', 'test/kept/one-write-0.16.0.ndjson']);
   const counterexample = await zablab(['replay', 'test/kept/ack-before-fsync-0.16.0.yaml', '--json']);
 
   expect(recording.out).toContain('The replay matches the recording.');

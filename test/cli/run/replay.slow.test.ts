@@ -18,7 +18,7 @@ test('replay compares the violation, or the trace if no violation is expected', 
   const bug = `${readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8')}seed: 1\n`;
   const other = 'traceHash: 0123456789abcdef\n';
   const rows = [
-    ['the trace of the file', 0, `${plain}traceHash: ${await traceHashOf(plain)}\n`],
+    ['the trace of the file', 0, `${plain}traceHash: ${await traceHashOf(plain)}\ntraceVersion: ${VERSION}\n`],
     ['another trace', 1, plain + other],
     ['the violation of the file', 0, bug],
     ['the violation, by another trace', 0, bug + other],
