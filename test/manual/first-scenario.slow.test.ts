@@ -11,7 +11,7 @@ const SCENARIOS = new Set(
   PAGES.flatMap((page) => blocksOf(page).flatMap(({ file, code }) => (file?.endsWith('.yaml') === true ? code : []))),
 );
 
-test.for(['', 'ensemble: { tickTime: 3s }', 'preset: 3.9.5\ntiming: realistic'])(
+test.for(['', 'ensemble: { tickTime: 3s }', 'preset: 3.9.5'])(
   'the first scenario passes 20 seeds with "%s"',
   (keys) => {
     expect(SCENARIOS.size).toBeGreaterThan(0);

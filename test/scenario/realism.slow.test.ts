@@ -68,7 +68,7 @@ test('the built-in experiments describe the latest release, and others say what 
 
   expect(realismOf(EXPERIMENT_TEMPLATE)).toBe(`Preset ${NEWEST_RELEASE} with realistic timing.`);
   expect(realismOf(EXPERIMENT_TEMPLATE.replace(/preset: .*/, ''))).toMatch(/^Preset fixed .* use "preset: [\d.]+"\.$/);
-  expect(realismOf(EXPERIMENT_TEMPLATE.replace(/timing: .*/, ''))).toMatch(/ use "timing: realistic"\.$/);
+  expect(realismOf(`${EXPERIMENT_TEMPLATE}timing: simple\n`)).toBe(`Preset ${NEWEST_RELEASE} with simple timing.`);
 });
 
 test.for([
