@@ -13,6 +13,7 @@ import {
   undescribedLayers,
   upwardLayers,
 } from './tidy/layers.ts';
+import { oneWriter } from './tidy/outputs.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
 import { noPathnames, unportableNames } from './tidy/portability.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
@@ -34,6 +35,7 @@ const layerRules = [
   webLayers,
   textInWebText,
   noBareText,
+  oneWriter,
 ];
 const pureRules = [noBannedNames, noAsync, exactMathOnly, noLocale, sortWithComparator];
 const shapeRules = [shortFiles, shortFunctions, refusedTypeScript, casts, noBarrels, noMarks, americanSpelling];

@@ -4,7 +4,7 @@
  */
 
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,11 +14,11 @@ import { InputError } from '../scenario/input-error.ts';
 import { buildInCheckout } from './checkout.ts';
 import type { FollowRoute } from './follow/follow-route.ts';
 import { EXIT_CODE, type ExitCode } from './io/exit-code.ts';
-import { ensureWritableDirectory } from './io/output.ts';
 import { parsePort } from './io/port.ts';
 import { flagName, type RunFlags } from './io/run-options.ts';
 import type { Terminal } from './io/terminal.ts';
 import { isReducedCopy, REDUCED_EXPORT_WARNING } from './lab/reduced-copy.ts';
+import { exportPage, prepareExportFolder } from './page-export.ts';
 import { addToPage, readIncluded } from './page-include.ts';
 
 export interface PageFlags extends RunFlags {
@@ -51,7 +51,7 @@ export async function pageCommand(
   assertFlagsFit(named, folder, flags);
   const followed = named === undefined ? null : await follow(named, flags, terminal);
   const included = include === undefined ? null : await readIncluded(include, terminal);
-  if (folder !== undefined) ensureWritableDirectory('--out', folder);
+  if (folder !== undefined) prepareExportFolder(folder);
   if (folder !== undefined) buildInCheckout('page', 'production', 'classic');
   else buildInCheckout('page', 'production');
   if (!existsSync(join(built, 'index.html'))) {
@@ -64,7 +64,7 @@ export async function pageCommand(
   const html = readFileSync(join(built, 'index.html'), 'utf8');
   const index = included === null ? null : addToPage(html, included);
   if (folder !== undefined) {
-    exportPage(built, folder, index);
+    exportPage(built, folder, index ?? html);
     if (isReducedCopy()) terminal.err(`Warning: ${REDUCED_EXPORT_WARNING}\n`);
     const use = isReducedCopy() ? 'Upload it' : 'Open its index.html, or upload it';
     const advice = ` ${use} to any static host.\nSet ZABLAB_PAGE to its URL to make links from failed tests open there.`;
@@ -96,20 +96,6 @@ async function follow(named: string, flags: RunFlags, terminal: Terminal): Promi
     { named, flags: { set: [], ...flags } },
     terminal,
   );
-}
-
-/** `index` replaces the built index.html, unless it's null. */
-function exportPage(built: string, folder: string, index: string | null): void {
-  try {
-    // Without a filter, Node 22 takes a shortcut that garbles Windows paths outside ASCII (nodejs/node#54476).
-    cpSync(built, folder, { recursive: true, filter: () => true });
-    if (index !== null) writeFileSync(join(folder, 'index.html'), index);
-  } catch (error) {
-    throw new InputError(
-      { file: '--out', line: 0, column: 0 },
-      `can't write to ${folder} (${codeOf(error)}). Choose a writable directory.`,
-    );
-  }
 }
 
 function makeServer(built: string, index: string | null, followed: FollowRoute | null): Server {

@@ -1,6 +1,6 @@
 /** Records a session to a file while it runs, so that the recording survives a crash of the gateway. */
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { assert } from '../base/assert.ts';
 import { hashText } from '../base/hash.ts';
 import type { World } from '../kernel/world.ts';
@@ -16,7 +16,12 @@ export interface RecordingWriter {
 }
 
 /** Opens the recording. If the disk is full, the recording ends and the session continues. */
-export function openRecording(file: string, head: RecordingHeader, log: (line: string) => void): RecordingWriter {
+export function openRecording(
+  file: string,
+  head: RecordingHeader,
+  log: (line: string) => void,
+  onStopped?: () => void,
+): RecordingWriter {
   const handle = open(file);
   let lines = '';
   let bytes = 0;
@@ -25,7 +30,8 @@ export function openRecording(file: string, head: RecordingHeader, log: (line: s
     if (lines === '' || isOver) return;
     try {
       const before = bytes;
-      bytes += writeSync(handle, lines);
+      writeFileSync(handle, lines);
+      bytes += Buffer.byteLength(lines);
       if (before <= RECORDING_BYTES_MAX && bytes > RECORDING_BYTES_MAX) {
         log(
           `the recording ${file} has passed ${RECORDING_BYTES_MAX / 1e6} MB, so it's too large to replay. Record a shorter session`,
@@ -34,6 +40,7 @@ export function openRecording(file: string, head: RecordingHeader, log: (line: s
     } catch (error) {
       isOver = true;
       log(`the recording has stopped because ${file} can't be written: ${messageOf(error)}`);
+      onStopped?.();
     }
     lines = '';
   };

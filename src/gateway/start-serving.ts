@@ -61,6 +61,8 @@ export interface ServingOptions {
   readonly logins?: SaslLogins | null;
   readonly tls?: TlsPlan | null;
   readonly recordTo: string | null;
+  /** Called if the recording can't be written to its end. */
+  readonly onRecordingStopped?: () => void;
   /** Storage that keeps the servers' disks between sessions; null for none. */
   readonly store?: DataStore | null;
   /** Whether a restarted server takes as long as a real one to begin serving. Otherwise it starts immediately. */
@@ -217,8 +219,9 @@ function clientHost({ host }: ClientPort): string {
 function serveOn(
   ports: readonly ClientPort[],
   { tls, appPorts }: Pick<GatewayOptions, 'tls' | 'appPorts'>,
-  { head, logins = null, recordTo, startsSlowly = false, store = null, log, onBroken, onChaos }: ServingOptions,
+  serving: ServingOptions,
 ): ServedEnsemble {
+  const { head, logins = null, recordTo, startsSlowly = false, store = null, log, onBroken, onChaos } = serving;
   const { scenario, options } = runArgumentsFromHeader(head);
   const recovery = store?.guardRecovery();
   const run = openRun(scenario, {
@@ -238,7 +241,7 @@ function serveOn(
   const save = (): void => store?.save(ensemble, portNumbers(gateway.ports));
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR });
   assert(ports.length === ensemble.servers.length, 'a port for each server');
-  const recording = recordTo === null ? null : openRecording(recordTo, head, log);
+  const recording = recordTo === null ? null : openRecording(recordTo, head, log, serving.onRecordingStopped);
 
   // Moves the logged inputs to the recording. Without a recording they're dropped, because a served run is never
   // rewound.

@@ -55,7 +55,7 @@ const LONG: Readonly<Record<string, readonly string[]>> = {
   'a bug file that never loads': ['run', ENDLESS, '--bug', at('never-loads.mjs')],
   'an experiment with an endless rule': ['run', ENDLESS, '--seeds', '1..2', '--jobs', '1', '--bug', at('loop.mjs')],
   'lab grade': ['lab', 'grade', at('vote'), '--runs', '10000', '--budget', '10h'],
-  'lab grade of a program': ['lab', 'grade', at('log'), '--budget', '10h'],
+  'lab grade of a program': ['lab', 'grade', at('log/ann'), '--budget', '10h'],
 };
 
 /** Lists the processes that inherited this temporary directory. Only Linux can tell. */
@@ -78,8 +78,9 @@ const SAMPLE = [
   'an experiment with an endless rule',
   'lab grade of a program',
 ];
+const SIGNALS = ['SIGHUP', 'SIGINT', 'SIGTERM'] as const;
 const SIGNALED = Object.entries(LONG).map(
-  ([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const,
+  ([name, argv], i) => [name, SIGNALS[i % SIGNALS.length] ?? 'SIGINT', argv] as const,
 );
 
 test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(

@@ -1,4 +1,4 @@
-import { linkSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, linkSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allCommands, zablab } from '../support/command-line.ts';
@@ -6,7 +6,7 @@ import { newFolder } from '../support/folder.ts';
 
 const TEXT = readFileSync('test/kept/ack-before-fsync.yaml', 'utf8');
 /** Every other flag that takes a file writes it, so a new one is tested without being listed. */
-const NOT_REFUSED = /--(script|bug|bug-file|mutate|program|results)$|^(shrink|explore) --out$/;
+const NOT_REFUSED = /--(script|bug|bug-file|mutate|program|results)$/;
 const OUTPUTS = allCommands()
   .flatMap(({ name, command }) =>
     command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])),
@@ -19,16 +19,58 @@ function makeInput(name: string) {
   return { folder, file: join(folder, name) };
 }
 
-async function expectRefusal(argv: readonly string[], file: string): Promise<void> {
-  expect(await zablab(argv)).toMatchObject({ code: 2, err: expect.stringContaining('because this command reads it') });
-  expect(readFileSync(file, 'utf8')).toBe(TEXT);
+async function expectRefusal(argv: readonly string[], file: string, why = "won't replace"): Promise<void> {
+  const before = readFileSync(file, 'utf8');
+  expect(await zablab(argv)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(why) });
+  expect(readFileSync(file, 'utf8')).toBe(before);
 }
 
-test.for(OUTPUTS)("%s doesn't overwrite the input, even under another name", async (line) => {
-  const { folder, file } = makeInput('a.yaml');
-  linkSync(file, join(folder, 'other'));
-  const required = line.startsWith('confirm') ? ['--real', 's1'] : [];
-  await expectRefusal([...line.split(' '), join(folder, 'other'), file, ...required], file);
+/** Arguments that get a command as far as its outputs. */
+function argumentsFor(line: string): string[] {
+  if (line.startsWith('lab grade')) return [makeInput('vote.ts').folder];
+  if (line.startsWith('serve')) return ['--port', '0'];
+  if (line.startsWith('confirm')) return ['failures/leader-crash', '--real', 's1'];
+  if (line.startsWith('hunt')) return [];
+  if (!/--(csv|plot)$/.test(line)) return [makeInput('a.yaml').file];
+
+  const { file } = makeInput('a.yaml');
+  writeFileSync(file, 'seeds: 1..2\nscript:\n  - wait: 1s\n');
+  return [file];
+}
+
+test.for(OUTPUTS)('%s refuses to replace a file of another kind, before it does anything', async (line) => {
+  const file = join(newFolder(), 'notes.svg');
+  writeFileSync(file, 'my notes');
+  await expectRefusal([...line.split(' '), file, ...argumentsFor(line)], file);
+});
+
+test.for(['story.md', 'result.json', 'trace.ndjson'])("report doesn't replace the user's own %s", async (name) => {
+  const { folder, file } = makeInput(name);
+  await expectRefusal(['report', 'failures/leader-crash', '--out', folder], file);
+});
+
+test('a report replaces an earlier one without copies', async () => {
+  const folder = newFolder();
+  const argv = ['report', 'ZOOKEEPER-4643', '--no-onset', '--client', 'alice', '--out', folder];
+  const { code } = await zablab(argv);
+  const files = readdirSync(folder);
+  expect(files).toEqual(expect.arrayContaining(['client.md', 'maintainers.md', 'scenario.yaml']));
+  expect(await zablab(argv)).toMatchObject({ code, err: '' });
+  expect(readdirSync(folder)).toEqual(files);
+});
+
+test("a student's next test keeps a copy of only the runs that they've edited", async () => {
+  const [folder, out] = [newFolder(), newFolder()];
+  writeFileSync(join(folder, 'vote.ts'), readFileSync('docs/labs/01-who-should-lead/starter.ts'));
+  const exports = ['csv', 'moodle', 'junit', 'words', 'gradescope'].flatMap((flag) => [`--${flag}`, join(out, flag)]);
+  const grade = async (runs: string): Promise<string[]> => {
+    expect((await zablab(['lab', 'grade', folder, '--runs', runs, '--out', out, ...exports])).code).toBe(1);
+    return readdirSync(out).filter((name) => name.endsWith('.orig'));
+  };
+  await grade('1');
+  const run = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
+  appendFileSync(join(out, run), '# mine\n');
+  expect(await grade('2')).toEqual([`${run}.orig`]);
 });
 
 test.for([
@@ -40,9 +82,11 @@ test.for([
   await expectRefusal([...line.split(' '), file, folder], file);
 });
 
-test("serve doesn't save over its script", async () => {
-  const { file } = makeInput('a.yaml');
-  await expectRefusal(['serve', '--port', '0', '--script', file, '--save-script', file], file);
+test("serve doesn't save over its script, even under another name", async () => {
+  const { folder, file } = makeInput('a.yaml');
+  linkSync(file, join(folder, 'other'));
+  const argv = ['serve', '--port', '0', '--script', file, '--save-script', join(folder, 'other')];
+  await expectRefusal(argv, file, 'because this command reads it');
 });
 
 test('minimizing in place keeps the original', async () => {

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -34,6 +34,29 @@ test('page --out writes the site for a static host', async () => {
   expect(await pageCommand({ out: folder }, memoryTerminal(printed), aPage())).toBe(0);
   expect(existsSync(join(folder, 'index.html'))).toBe(true);
   expect(printed.out).toContain(folder);
+});
+
+test("page --out replaces an earlier export, but none of the user's files", async () => {
+  const exportTo = (out: string, version: string) => {
+    const built = aPage();
+    writeFileSync(join(built, 'page.js'), version);
+    writeFileSync(join(built, 'NOTICE'), `Zablab\n${version}`);
+    return pageCommand({ out }, memoryTerminal({ out: '', err: '' }), built);
+  };
+
+  for (const name of ['index.html', 'page.js']) {
+    const own = newFolder();
+    writeFileSync(join(own, name), 'mine');
+    await expect(exportTo(own, '1')).rejects.toThrow("won't replace");
+    expect(readdirSync(own)).toEqual([name]);
+  }
+
+  const site = newFolder();
+  await exportTo(site, '1');
+  await exportTo(site, '2');
+  expect(readFileSync(join(site, 'page.js'), 'utf8')).toBe('2');
+  writeFileSync(join(site, 'NOTICE'), 'mine');
+  await expect(exportTo(site, '3')).rejects.toThrow("won't replace");
 });
 
 test('page reports a port in use, an export path that is a file, and a missing build', async () => {

@@ -2,8 +2,8 @@
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { expectTexts } from '../support/messages.ts';
@@ -21,6 +21,34 @@ beforeAll(() => {
 function zablab(input: string, ...args: string[]): { status: number | null; stdout: string; stderr: string } {
   return runNode([launcher, ...args], { input });
 }
+
+/** Runs a scenario from a shell in `cwd`, where no file can grow beyond `blocks`. */
+function runWithFileLimit(cwd: string, blocks: number | 'unlimited', words: string) {
+  const script = `trap '' XFSZ; ulimit -f ${blocks}; "$0" "$1" run basics/first-steps ${words}`;
+  return spawnSync('sh', ['-c', script, process.execPath, resolve(launcher)], { cwd, encoding: 'utf8' });
+}
+
+test.for(['--json > out.json', '> /dev/full'])('stdout that is cut short exits with 2: %s', (words) => {
+  const { status, stderr } = runWithFileLimit(newFolder(), 1, words);
+  expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('the output is incomplete') });
+});
+
+test('a failed write leaves the earlier file whole', () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'r.xml'), '<testsuites/>');
+  expect(runWithFileLimit(folder, 0, '--junit r.xml')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('EFBIG'),
+  });
+  expect(readdirSync(folder)).toEqual(['r.xml']);
+  expect(readFileSync(join(folder, 'r.xml'), 'utf8')).toBe('<testsuites/>');
+});
+
+test('an output to a redirected /dev/stdout follows what has been printed', () => {
+  const folder = newFolder();
+  expect(runWithFileLimit(folder, 'unlimited', '--junit /dev/stdout > out').status).toBe(0);
+  expect(readFileSync(join(folder, 'out'), 'utf8')).toMatch(/OK[^]*<\/testsuites>/);
+});
 
 test('a passing run exits with 0, narrates on stdout, and leaves stderr empty', () => {
   const { status, stdout, stderr } = zablab('', 'run', 'failures/leader-crash');

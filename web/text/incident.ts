@@ -41,6 +41,7 @@ export const INCIDENT_TEXT = {
   nextStart: 'Next start',
   transactions: 'Transactions',
   start: 'Simulate from here',
+  valuesLeftOut: 'The simulation leaves out znode values and password hashes.',
   tooLarge:
     'These directories are too large to simulate in the browser. Reference them in a scenario and use `zablab run`.',
 } as const;

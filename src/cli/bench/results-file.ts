@@ -3,17 +3,18 @@
  * parts.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { VERSION } from '../../base/version.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeOutput } from '../io/output.ts';
 import { benchJson, type BenchJson } from './bench-json.ts';
 import { describeMachine } from './machine.ts';
 
 /** Reads the results file. Returns null where none exists yet, after checking that one can be written. */
 export function readBenchResults(file: string): BenchJson | null {
-  assertWritableFile('--results', file);
-  if (!existsSync(file)) return null;
+  assertWritable({ flag: '--results', path: file, format: RESULT_FORMATS.json });
+  if (!existsSync(file) || statSync(file).size === 0) return null;
 
   const expected = `a file written by \`zablab bench --results\` in version ${VERSION}`;
   let bench: BenchJson;
@@ -59,5 +60,5 @@ export function mergeBenchResults(bench: BenchJson, earlier: BenchJson | null): 
 }
 
 export function writeBenchResults(file: string, bench: BenchJson): void {
-  writeOutputFile('--results', file, `${JSON.stringify(bench, null, 1)}\n`);
+  writeOutput({ flag: '--results', path: file, format: RESULT_FORMATS.json }, `${JSON.stringify(bench, null, 1)}\n`);
 }

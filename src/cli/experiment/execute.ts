@@ -8,7 +8,8 @@ import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../../experiment/summary.ts';
 import { formatCsv } from '../../experiment/table.ts';
 import { hasCode } from '../../scenario/carried-code.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { writeOutput } from '../io/output.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
@@ -41,9 +42,14 @@ export async function executeExperiment(
       runner,
       terminal,
     );
-    if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatCsv(summary));
+    if (flags.csv !== undefined) {
+      writeOutput({ flag: '--csv', path: flags.csv, format: RESULT_FORMATS.csv }, formatCsv(summary));
+    }
     if (flags.plot !== undefined) {
-      writeOutputFile('--plot', flags.plot, await drawPlot(plan, summary, runner, terminal));
+      writeOutput(
+        { flag: '--plot', path: flags.plot, format: RESULT_FORMATS.svg },
+        await drawPlot(plan, summary, runner, terminal),
+      );
     }
     return { summary, wallMs: performance.now() - start };
   } finally {

@@ -16,12 +16,15 @@ import { findMutation } from '../../mutations/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
+import { CLIENT_REPORT_TEXT } from '../../text/client-history.ts';
+import { MAINTAINER_TEXT } from '../../text/maintainer-report.ts';
+import { REPORT_TEXT } from '../../text/report.ts';
 import { makeClientActivityLog, recordClientActivity } from '../../view/client/activity-log.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { warnOfOtherVersion } from '../io/other-version.ts';
-import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
-import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
+import { EDITABLE_FORMATS, RESULT_FORMATS, type ResultFormat, type EditableFormat } from '../io/output-formats.ts';
+import { assertWritable, ensureWritableDirectory, writeEditableOutput, writeOutput } from '../io/output.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
 import { readReproductionFiles } from '../io/scenario-input.ts';
@@ -55,12 +58,34 @@ interface ReportContents {
   readonly seconds: number;
 }
 
+const pageWithHeading = (heading: string): ResultFormat => ({
+  name: "a report's page",
+  matches: (start) => start.split(/\r?\n/).includes(`## ${heading}`),
+});
+
+/** Every file that a report may have, except for the scripts that reproduce a bug on real servers. */
+const FILE_FORMATS: Readonly<Record<string, ResultFormat | EditableFormat>> = {
+  'story.md': pageWithHeading(REPORT_TEXT.run),
+  'client.md': pageWithHeading(CLIENT_REPORT_TEXT.turns),
+  'maintainers.md': pageWithHeading(MAINTAINER_TEXT.effect),
+  'space-time.svg': RESULT_FORMATS.svg,
+  'onset.svg': RESULT_FORMATS.svg,
+  'shiviz.log': RESULT_FORMATS.shiviz,
+  'junit.xml': RESULT_FORMATS.junit,
+  'result.json': RESULT_FORMATS.reportJson,
+  'trace.ndjson': RESULT_FORMATS.trace,
+  'scenario.yaml': EDITABLE_FORMATS.scenario,
+};
+
 export async function reportCommand(named: string, flags: ReportFlags, terminal: Terminal): Promise<ExitCode> {
   const runs = parseOnsetRuns(flags.onset);
   const opened = await readRunInput(named, {}, terminal);
   warnOfAssumedReleases(terminal, opened.options.preset, opened.scenario);
   ensureWritableDirectory('--out', flags.out);
-  assertNotInput('--out', join(flags.out, 'trace.ndjson'), [named]);
+  for (const [name, format] of Object.entries(FILE_FORMATS)) {
+    assertWritable({ flag: '--out', path: join(flags.out, name), format });
+  }
+
   const progress = makeProgressLine(terminal);
   let worked: ReportContents;
   try {
@@ -71,7 +96,7 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
 
   const { report, isComplete } = worked;
   warnOfOtherVersion(terminal, opened.link, report.result);
-  const names = writeFiles(worked, flags.out, named, terminal);
+  const names = writeFiles(worked, flags.out, terminal);
   const { violation, explanation } = report;
   const summary =
     violation === null ? 'No invariant is violated.' : `${invariantLabel(violation.property)} violated: ${explanation}`;
@@ -121,7 +146,7 @@ async function buildReport(
 ): Promise<ReportContents> {
   const start = performance.now();
   const run = openRun(scenario, { ...options, traced: true });
-  const trace = openTraceFile(join(out, 'trace.ndjson'), run);
+  const trace = openTraceFile('--out', join(out, 'trace.ndjson'), run);
   const ledger = makeClientActivityLog();
   const open = startReportCollector(run, (ensemble) => {
     trace.add(ensemble.world.record);
@@ -187,7 +212,6 @@ async function runInterruptibly(
 function writeFiles(
   { text, report, steps, client, onset, isComplete, seconds }: ReportContents,
   out: string,
-  input: string,
   terminal: Terminal,
 ): string[] {
   const { violation, explanation, run } = report;
@@ -225,8 +249,10 @@ function writeFiles(
 
   const all = { ...files, ...maintainersFiles(report, text, steps) };
   for (const [name, content] of Object.entries(all)) {
-    if (content !== text) keepOriginal(join(out, name), input, terminal);
-    writeOutputFile('--out', join(out, name), content);
+    const path = join(out, name);
+    const format = FILE_FORMATS[name] ?? EDITABLE_FORMATS.sourceCode;
+    if (format.isEditable === true) writeEditableOutput({ flag: '--out', path, format }, content, terminal);
+    else writeOutput({ flag: '--out', path, format }, content);
   }
 
   return [...Object.keys(all), 'trace.ndjson'];

@@ -24,8 +24,8 @@ import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../i
 import { readCounterexample } from '../io/counterexample-input.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { warnOfOtherVersion } from '../io/other-version.ts';
-import { assertWritableFile, writeOutputFile } from '../io/output.ts';
-import { keepOriginal } from '../io/overwrite.ts';
+import { EDITABLE_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeEditableOutput } from '../io/output.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { formatRunSettings } from '../run/run-report.ts';
@@ -46,7 +46,7 @@ interface ShrinkOutcome {
 export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal: Terminal): Promise<ExitCode> {
   const input = await readCounterexample(named, terminal);
   const { file } = input;
-  if (flags.out !== undefined) assertWritableFile('--out', flags.out);
+  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario });
   const text = input.link === null ? input.text : linkToScenarioText(input.text, input.link);
   const start = performance.now();
   const open = await terminal.atOnce(() => prepareShrinkJob(text, file));
@@ -64,8 +64,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   const shrunk = { ...smallest, text: code.text };
   const worked: ShrinkOutcome = { open, shrunk, code, isComplete, wallMs: performance.now() - start };
   if (flags.out !== undefined) {
-    keepOriginal(flags.out, named, terminal);
-    writeOutputFile('--out', flags.out, shrunk.text);
+    writeEditableOutput({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario }, shrunk.text, terminal);
   }
 
   const json = buildShrinkJson(worked);

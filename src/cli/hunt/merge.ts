@@ -44,7 +44,7 @@ export function mergeHunts(folders: readonly string[], flags: HuntFlags, termina
   }
 
   if (flags.out !== undefined) assertNoSavedHunt(flags.out, () => false);
-  const out = flags.out === undefined ? null : openHuntFolder(flags.out);
+  const out = flags.out === undefined ? null : openHuntFolder(flags.out, terminal);
   const merged = mergeReports(
     first.json,
     read.map(({ json }) => json),

@@ -1,10 +1,18 @@
 /** The `--out` folder of a hunt: one file for each counterexample or changed run, and hunt.json, which lists them. */
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';
-import { ensureWritableDirectory, replaceOutputFile } from '../io/output.ts';
+import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
+import {
+  ensureWritableDirectory,
+  removeEditableOutput,
+  writeEditableOutput,
+  writeOutput,
+  type EditableOutput,
+} from '../io/output.ts';
 import { HUNT_FILE } from '../io/scenario-files.ts';
+import type { Terminal } from '../io/terminal.ts';
 import { savedHuntJson, type CounterexampleJson, type HuntJson } from './json.ts';
 
 export interface HuntFolder {
@@ -45,18 +53,28 @@ export function assertNoSavedHunt(folder: string, shouldResume: (earlier: HuntJs
   );
 }
 
-export function openHuntFolder(folder: string): HuntFolder {
+export function openHuntFolder(folder: string, terminal: Terminal): HuntFolder {
   ensureWritableDirectory('--out', folder);
   const earlier = existsSync(join(folder, HUNT_FILE)) ? readSavedHunt(folder) : null;
-  let written = earlier === null ? [] : [...splitOffFiles(earlier).files.keys()];
+  let written = earlier === null ? new Map<string, string>() : splitOffFiles(earlier).files;
+  const scenarioFile = (name: string): EditableOutput => ({
+    flag: '--out',
+    path: join(folder, name),
+    format: EDITABLE_FORMATS.scenario,
+    ownTexts: [...written.values()],
+  });
+
   return {
     earlier,
     write: (json) => {
       const { files, record } = splitOffFiles(json);
-      for (const [name, text] of files) replaceOutputFile('--out', join(folder, name), text);
-      replaceOutputFile('--out', join(folder, HUNT_FILE), `${JSON.stringify(record, null, 1)}\n`);
-      for (const old of written) if (!files.has(old)) rmSync(join(folder, old), { force: true });
-      written = [...files.keys()];
+      for (const [name, text] of files) writeEditableOutput(scenarioFile(name), text, terminal);
+      writeOutput(
+        { flag: '--out', path: join(folder, HUNT_FILE), format: RESULT_FORMATS.json },
+        `${JSON.stringify(record, null, 1)}\n`,
+      );
+      for (const old of written.keys()) if (!files.has(old)) removeEditableOutput(scenarioFile(old), terminal);
+      written = files;
     },
   };
 }

@@ -31,7 +31,8 @@ import { markBugId } from '../../text/bugs/model-only.ts';
 import { tenthsText } from '../../text/time.ts';
 import { isCheckout } from '../checkout.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { writeOutput } from '../io/output.ts';
 import { isDetailed, printResult } from '../io/printer.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { changedRunLines } from './changed-run.ts';
@@ -159,7 +160,12 @@ export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Termina
 
   for (const doubt of doubts) terminal.err(`zablab: ${escapeControlChars(doubt)}\n`);
   // Written last, so that a full disk cannot suppress the report on the terminal.
-  if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatJUnitXml(junitResults(json, doubts)));
+  if (flags.junit !== undefined) {
+    writeOutput(
+      { flag: '--junit', path: flags.junit, format: RESULT_FORMATS.junit },
+      formatJUnitXml(junitResults(json, doubts)),
+    );
+  }
   return json.found.length + json.aborted.length + doubts.length > 0 ? EXIT_CODE.failed : EXIT_CODE.ok;
 }
 

@@ -9,7 +9,8 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { listMistakes } from '../io/mistakes.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { scenariosIn } from '../io/scenario-files.ts';
 import { readScenarioOrExperiment } from '../io/scenario-input.ts';
@@ -69,7 +70,10 @@ export async function sweepFolder(
   const json = { formatVersion: 1, ok: code === EXIT_CODE.ok, sweeps, unread, skipped };
   printResult(terminal, request, { json, answer: summarize(result), rest: formatFiles(result, request, terminal) });
   if (request.junit !== undefined) {
-    writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result, files)));
+    writeOutput(
+      { flag: '--junit', path: request.junit, format: RESULT_FORMATS.junit },
+      formatJUnitXml(listTestCases(result, files)),
+    );
   }
 
   return code;

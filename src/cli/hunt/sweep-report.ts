@@ -18,7 +18,8 @@ import {
 } from '../../search/sweep/summary.ts';
 import { summarizeSweep, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
 import { carriedCodeLines, type CarriedCode } from '../io/carry-code.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { writeOutput } from '../io/output.ts';
 import { isDetailed, type CommandResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -59,7 +60,10 @@ export function buildSweepJson(sweep: Sweep, nextFile: (() => string) | null, wa
 }
 
 export function saveFindings({ findings }: SweepJson): void {
-  for (const { file, repro } of findings) if (file !== null) writeOutputFile('--out', file, repro);
+  // Findings with the same run share a file.
+  for (const [path, repro] of new Map(findings.map(({ file, repro: text }) => [file, text]))) {
+    if (path !== null) writeOutput({ flag: '--out', path, format: RESULT_FORMATS.unused }, repro);
+  }
 }
 
 /** A folder's report says only once what no sweep tries. */

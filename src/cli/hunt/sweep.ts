@@ -18,7 +18,8 @@ import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { carryCode, type CarriedCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
-import { assertWritableFile, ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { loadInitialData } from '../io/run-input.ts';
 import { flagName, parseRunOptions } from '../io/run-options.ts';
@@ -63,7 +64,9 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   const { json, testCases, isInterrupted } = await sweepFile(named);
   printResult(terminal, request, { json, ...formatSweep(json, request, terminal) });
   saveFindings(json);
-  if (junit !== undefined) writeOutputFile('--junit', junit, formatJUnitXml(testCases));
+  if (junit !== undefined) {
+    writeOutput({ flag: '--junit', path: junit, format: RESULT_FORMATS.junit }, formatJUnitXml(testCases));
+  }
 
   if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
   return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
@@ -78,7 +81,7 @@ async function sweepScenario(
   const { out, junit } = request;
   const scenario = await readSweptScenario(named, request, terminal);
   if (out !== undefined) ensureWritableDirectory('--out', out);
-  if (junit !== undefined) assertWritableFile('--junit', junit);
+  if (junit !== undefined) assertWritable({ flag: '--junit', path: junit, format: RESULT_FORMATS.junit });
   const options = { data: loadInitialData(scenario, dirname(scenario.file), terminal) };
   const sweep = await terminal.atOnce(() => {
     assertPasses(scenario, options, 'start with `zablab run`');

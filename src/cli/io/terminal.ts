@@ -3,11 +3,13 @@
  * so that tests can capture the output.
  */
 
+import { fstatSync, writeFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import pc from 'picocolors';
 import stringWidth from 'string-width';
 import { escapeControlChars } from '../../base/text.ts';
 import { wrapWords } from '../../base/wrap-words.ts';
+import { EXIT_CODE } from './exit-code.ts';
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
@@ -30,24 +32,26 @@ export interface Terminal {
   /** Reads stdin, but stops once it has more bytes than `limitOf` allows for an input that starts that way. */
   readonly readStdin: (limitOf: (start: Uint8Array) => number) => Promise<Uint8Array>;
   readonly stdin: () => AsyncIterable<Uint8Array>;
-  /** Yields to the event loop. Resolves with true after Ctrl-C or SIGTERM. */
+  /** Yields to the event loop. Resolves with true after Ctrl-C, SIGTERM, or SIGHUP. */
   readonly breathe: () => Promise<boolean>;
-  /** Aborts at the first Ctrl-C or SIGTERM, for work that yields to the event loop by itself. */
+  /** Aborts at the first Ctrl-C, SIGTERM, or SIGHUP, for work that yields to the event loop by itself. */
   readonly signal: AbortSignal;
   /**
    * Runs or awaits work that can't check for Ctrl-C, so Ctrl-C ends the process at once. Use it only while nothing
    * needs cleaning up.
    */
   readonly atOnce: <T>(work: () => T | Promise<T>) => Promise<T>;
-  /** Resolves at the first Ctrl-C or SIGTERM. */
+  /** Resolves at the first Ctrl-C, SIGTERM, or SIGHUP. */
   readonly untilInterrupted: () => Promise<void>;
+  /** Makes the exit code 2, for a command that carries on after one of its outputs was cut short. */
+  readonly noteLostOutput: () => void;
 }
 
 const COLUMNS_MAX = 100;
 const WIDTH_MIN = 20;
 
-/** Signals that end a command: Ctrl-C, and the default signal of `kill`. */
-const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+/** Signals that end a command: Ctrl-C, the default signal of `kill`, and that of a terminal that closes. */
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Returns the terminal of this process. A second Ctrl-C ends the process at once. */
 export function processTerminal(): Terminal {
@@ -58,9 +62,10 @@ export function processTerminal(): Terminal {
   const errIsTerminal = Boolean(stderr.isTTY);
   let interrupts = 0;
   const stopping = new AbortController();
-  const onInterrupt = (): void => {
+  const onInterrupt = (signal: NodeJS.Signals): void => {
     interrupts += 1;
-    if (interrupts > 1) process.exit(130);
+    // A closing terminal's SIGHUP comes from both the shell and the kernel, and neither means impatience.
+    if (interrupts > 1 && signal !== 'SIGHUP') process.exit(130);
     stopping.abort();
   };
 
@@ -82,10 +87,14 @@ export function processTerminal(): Terminal {
   };
 
   listen('on');
-  const out = writerTo(stdout);
+  const err = writerTo(stderr, noteLostOutput);
+  const out = writerTo(stdout, ({ message }) => {
+    err(`zablab: the output is incomplete, because writing to stdout failed (${message}).\n`);
+    noteLostOutput();
+  });
   return {
     out,
-    err: writerTo(stderr),
+    err,
     data: out,
     outWidth: widthOf(stdout),
     errWidth: widthOf(stderr),
@@ -108,7 +117,16 @@ export function processTerminal(): Terminal {
         if (interrupts > 0) resolve();
         for (const signal of STOP_SIGNALS) process.once(signal, () => resolve());
       }),
+    noteLostOutput,
   };
+}
+
+let isOutputLost = false;
+
+function noteLostOutput(): void {
+  // Only at the exit does this win over the command's own code.
+  if (!isOutputLost) process.once('exit', () => (process.exitCode = EXIT_CODE.badInput));
+  isOutputLost = true;
 }
 
 /** Output to a pipe or a file keeps its lines whole, so that it can be searched, unless COLUMNS asks for a width. */
@@ -118,17 +136,33 @@ function widthOf(stream: NodeJS.WriteStream): number {
 }
 
 /**
- * Returns a writer that ignores output after the reader has closed the pipe, as in `zablab run ... | head`. The exit
- * code still reflects the verdict.
+ * Returns a writer that stops at the first error. A reader that has left, as in `zablab run ... | head`, isn't a
+ * failure, so the exit code still reflects the verdict.
  */
-function writerTo(stream: NodeJS.WriteStream): (text: string) => void {
+function writerTo(
+  stream: NodeJS.WriteStream & { fd: number },
+  onFailure: (error: Error) => void,
+): (text: string) => void {
   let isOpen = true;
-  stream.on('error', (error: NodeJS.ErrnoException) => {
+  const stop = (error: NodeJS.ErrnoException): void => {
+    const hasReaderLeft = error.code === 'EPIPE' || (stream.isTTY && error.code === 'EIO');
+    const isFailure = isOpen && !hasReaderLeft;
     isOpen = false;
-    if (error.code !== 'EPIPE') process.exitCode = 2;
-  });
+    if (isFailure) onFailure(error);
+  };
+  stream.on('error', stop);
+
+  // Node's own stream doesn't notice when only a part of the text fits into a file.
+  const isFile = fstatSync(stream.fd).isFile();
   return (text) => {
-    if (isOpen) stream.write(text);
+    if (!isOpen) return;
+    try {
+      if (isFile) writeFileSync(stream.fd, text);
+      else stream.write(text);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      stop(error);
+    }
   };
 }
 

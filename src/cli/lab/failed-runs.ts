@@ -1,10 +1,11 @@
 /** Names and saves the failed run of each graded item. */
 
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Grade } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
+import { removeEditableOutput, writeEditableOutput, writeOutput } from '../io/output.ts';
+import type { Terminal } from '../io/terminal.ts';
 import type { Settings } from './grade-settings.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 import { recordFailedSeed } from './last-failure-record.ts';
@@ -13,23 +14,37 @@ import { fileStem } from './student-names.ts';
 import { itemNumber } from './traces.ts';
 
 /** Returns the file of the failed run for each graded item, after saving what a student's next test needs. */
-export function keepRuns(settings: Settings, grade: GradeJson, retry: RetryJson | null): (string | null)[] {
+export function keepRuns(
+  settings: Settings,
+  grade: GradeJson,
+  retry: RetryJson | null,
+  terminal: Terminal,
+): (string | null)[] {
   const { practice } = settings;
   if (practice === null) return runFiles(settings, grade);
 
   if (grade.lab !== LOG_LAB.id) {
-    return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry);
+    return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry, terminal);
   }
 
   recordFailedSeed(practice.record, grade, retry);
   return runFiles(settings, grade);
 }
 
-export function saveRuns(settings: Settings, grade: GradeJson, marks: Grade['marks']): void {
+/** `ownTexts` are the runs of the earlier grade. */
+export function saveRuns(
+  settings: Settings,
+  grade: GradeJson,
+  marks: Grade['marks'],
+  ownTexts: readonly string[],
+  terminal: Terminal,
+): void {
   marks.forEach(({ scenario, diagram }, i) => {
-    const run = scenario ?? diagram;
-    if (run !== undefined) writeOutputFile('--out', runFile(settings, grade, i), run);
-    else rmSync(runFile(settings, grade, i), { force: true });
+    const file = { flag: '--out', path: runFile(settings, grade, i) };
+    const scenarioFile = { ...file, format: EDITABLE_FORMATS.scenario, ownTexts };
+    if (scenario !== null) writeEditableOutput(scenarioFile, scenario, terminal);
+    else if (diagram !== undefined) writeOutput({ ...file, format: RESULT_FORMATS.svg }, diagram);
+    else removeEditableOutput(scenarioFile, terminal);
   });
 }
 

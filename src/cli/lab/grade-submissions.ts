@@ -1,7 +1,7 @@
 /** Grades submissions on several threads. Grading is repeatable: the same submission always gets the same points. */
 
 import { createHmac } from 'node:crypto';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { VERSION } from '../../base/version.ts';
 import { stepLines } from '../../explain/explanation-text.ts';
@@ -13,15 +13,23 @@ import { readRetry } from '../../lab/last-failure.ts';
 import { findPartialGrade } from '../../lab/partial-grade.ts';
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
 import { linkToScenario } from '../../library/export-run.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { assertWritable, writeOutput } from '../io/output.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { openGraderPool, type GraderPool } from '../workers/graders.ts';
 import { saveRuns } from './failed-runs.ts';
 import type { Settings } from './grade-settings.ts';
 import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
 import { planRetry, warnOfSkippedRetry } from './practice-runs.ts';
-import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
-import { fileStem, originalFileName } from './student-names.ts';
+import {
+  describeRegrade,
+  gradeKey,
+  isReusable,
+  readSavedGrade,
+  savedGradeFile,
+  savedScenarios,
+  type Regrade,
+} from './saved-grades.ts';
+import { originalFileName } from './student-names.ts';
 import type { StudentFile } from './submissions.ts';
 import { saveTraces } from './traces.ts';
 
@@ -52,6 +60,9 @@ export async function gradeAll(
   onRetry: RetryListener,
   terminal: Terminal,
 ): Promise<GradingResults> {
+  const { out } = settings;
+  if (out !== null) for (const each of submitted) assertWritable(savedGradeFile(out, each));
+
   // With a queue, all submissions are submitted at once.
   const jobs = settings.queue === null ? Math.min(settings.jobs, submitted.length) : submitted.length;
   let isInterrupted = false;
@@ -65,7 +76,7 @@ export async function gradeAll(
       retry = await retryLastFailure(next, settings, graders, terminal);
       if (retry !== null) onRetry(next.lab.id, retry);
 
-      const grade = await gradeOne(next, settings, graders, terminal.signal, (runs, most) => {
+      const grade = await gradeOne(next, settings, graders, terminal, (runs, most) => {
         if (jobs === 1) progress.show(() => `${runs} of ${most} runs`);
       });
       if (grade === null) return;
@@ -159,19 +170,19 @@ async function gradeOne(
   submission: StudentFile,
   settings: Settings,
   graders: GraderPool,
-  signal: AbortSignal,
+  terminal: Terminal,
   onRuns: (runs: number, most: number) => void,
 ): Promise<GradedSubmission | UngradedSubmission | null> {
   const { lab, student, file } = submission;
   const { seeds, out } = settings;
   const task = makeTask(submission, settings);
-  const record = out === null ? null : join(out, `${fileStem({ student, lab: lab.id })}.json`);
-  const earlier = record === null ? null : readSavedGrade(record);
+  const record = out === null ? null : savedGradeFile(out, submission);
+  const earlier = record === null ? null : readSavedGrade(record.path);
   if (earlier !== null && isReusable(earlier, task)) return { grade: { ...earlier, student, file }, regrade: null };
 
   const most = maxGradingRuns(labOfTask(task), seeds);
   const gradeResult = await graders.grade(task, (runs) => onRuns(Math.min(runs, most), most));
-  if (signal.aborted) return null;
+  if (terminal.signal.aborted) return null;
   if ('notJudged' in gradeResult) return { lab: lab.id, student, file, why: gradeResult.notJudged };
 
   const { points, of, marks, hidden, words } = gradeResult.grade;
@@ -191,8 +202,10 @@ async function gradeOne(
 
   if (isProgramLab(lab)) saveTraces(settings, grade, marks);
   if (record !== null) {
-    if (settings.practice === null || isProgramLab(lab)) saveRuns(settings, grade, marks);
-    writeOutputFile('--out', record, `${JSON.stringify(grade, null, 1)}\n`);
+    if (settings.practice === null || isProgramLab(lab)) {
+      saveRuns(settings, grade, marks, savedScenarios(earlier), terminal);
+    }
+    writeOutput(record, `${JSON.stringify(grade, null, 1)}\n`);
   }
 
   return { grade, regrade: earlier && describeRegrade(earlier, grade, task) };

@@ -7,7 +7,8 @@ import { isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../../l
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS, type ResultFormat } from '../io/output-formats.ts';
+import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -51,6 +52,14 @@ interface ExportContext extends Pick<Settings, 'bugsOf'> {
   readonly guessed: GradingReportJson['unclear'];
 }
 
+const EXPORT_FORMATS: Record<(typeof EXPORT_FLAGS)[number], ResultFormat> = {
+  junit: RESULT_FORMATS.junit,
+  csv: RESULT_FORMATS.csv,
+  words: RESULT_FORMATS.writtenAnswers,
+  gradescope: RESULT_FORMATS.gradescope,
+  moodle: RESULT_FORMATS.csv,
+};
+
 /** Similarity in percent from which two submissions are reported as alike. */
 const SIMILARITY_THRESHOLD_PERCENT = 90;
 
@@ -72,7 +81,10 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const settings = { ...given, ...rerunSettings, practice };
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
-  for (const flag of EXPORT_FLAGS) if (flags[flag] !== undefined) assertWritableFile(`--${flag}`, flags[flag]);
+  for (const flag of EXPORT_FLAGS) {
+    const path = flags[flag];
+    if (path !== undefined) assertWritable({ flag: `--${flag}`, path, format: EXPORT_FORMATS[flag] });
+  }
 
   // GitHub Actions would run workflow commands in a student's text, so they're switched off until this token is
   // printed.
@@ -93,7 +105,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     isComplete,
   } = await gradeAll(submitted, settings, tellRetry, terminal);
 
-  const runs = submissions.map((grade) => keepRuns(settings, grade, retry));
+  const runs = submissions.map((grade) => keepRuns(settings, grade, retry, terminal));
   const json: GradingReportJson = {
     formatVersion: 1,
     submissions,
@@ -147,7 +159,7 @@ function writeExports(report: GradingReportJson, { labs, guessed, bugsOf }: Expo
 
   for (const flag of EXPORT_FLAGS) {
     const path = flags[flag];
-    if (path !== undefined) writeOutputFile(`--${flag}`, path, formats[flag]());
+    if (path !== undefined) writeOutput({ flag: `--${flag}`, path, format: EXPORT_FORMATS[flag] }, formats[flag]());
   }
 }
 

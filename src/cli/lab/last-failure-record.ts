@@ -1,9 +1,10 @@
 /** The file in `--out` that says which run failed last, so that a student's next test can start with it. */
 
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as z from 'zod/mini';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { removeOutput, writeOutput } from '../io/output.ts';
 import { isFolder } from '../io/scenario-files.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 
@@ -35,8 +36,9 @@ export function readFailureRecord(file: string): FailureRecord | null {
 }
 
 export function saveFailureRecord(file: string, record: FailureRecord | null): void {
-  if (record === null) rmSync(file, { force: true });
-  else writeOutputFile('--out', file, JSON.stringify(record));
+  const output = { flag: '--out', path: file, format: RESULT_FORMATS.json };
+  if (record === null) removeOutput(output);
+  else writeOutput(output, JSON.stringify(record));
 }
 
 /**

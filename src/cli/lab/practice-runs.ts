@@ -3,7 +3,7 @@
  * until it passes.
  */
 
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import { isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
@@ -15,10 +15,12 @@ import { STUDENT_FILE } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { EDITABLE_FORMATS } from '../io/output-formats.ts';
+import { removeEditableOutput, writeEditableOutput, type EditableOutput } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 import { failureRecordFile, readFailureRecord, saveFailureRecord } from './last-failure-record.ts';
+import { readSavedGrade, savedGradeFile, savedScenarios } from './saved-grades.ts';
 import { fileStem } from './student-names.ts';
 import type { StudentFile } from './submissions.ts';
 
@@ -33,23 +35,33 @@ export interface PracticeRuns {
   /** Null in lab 7, whose runs aren't scenarios. */
   readonly lastFailure: SavedFailure | null;
   readonly lastSeed: FailedSeed | null;
+  /** The runs as the previous test saved them. A file with another text has been edited. */
+  readonly ownTexts: readonly string[];
 }
 
-export function openPracticeRuns(out: string, { lab, student, file }: StudentFile, terminal: Terminal): PracticeRuns {
+export function openPracticeRuns(out: string, submission: StudentFile, terminal: Terminal): PracticeRuns {
+  const { lab, student, file } = submission;
   const record = failureRecordFile(out, fileStem({ student, lab: lab.id }), lab.id);
   const path = relative(out, file).replaceAll(sep, '/');
-  const isReachable = STUDENT_FILE.test(path) && basename(file) === submissionFileName(lab);
+  const studentFile = STUDENT_FILE.test(path) && basename(file) === submissionFileName(lab) ? path : null;
 
   const recorded = readFailureRecord(record);
-  return {
-    record,
-    studentFile: isReachable ? path : null,
-    lastFailure:
-      recorded !== null && 'name' in recorded
-        ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal)
-        : null,
-    lastSeed: recorded !== null && 'seed' in recorded ? recorded : null,
-  };
+  const lastFailure =
+    recorded !== null && 'name' in recorded
+      ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal)
+      : null;
+
+  // The last failure may be older than the saved grade. It's the student's test, and goes once it passes.
+  const saved = savedScenarios(readSavedGrade(savedGradeFile(out, submission).path));
+  const ownTexts = saved.map((scenario) => formatRun(scenario, studentFile));
+  if (lastFailure !== null) ownTexts.push(readFileSync(lastFailure.file, 'utf8'));
+
+  const lastSeed = recorded !== null && 'seed' in recorded ? recorded : null;
+  return { record, studentFile, lastFailure, lastSeed, ownTexts };
+}
+
+function formatRun(scenario: string, studentFile: string | null): string {
+  return studentFile === null ? toTest(scenario) : nameStudentFile(toTest(scenario), studentFile);
 }
 
 /**
@@ -70,21 +82,27 @@ export function savePracticeRuns(
   { marks }: GradeJson,
   nameOf: (mark: number) => string,
   retry: RetryJson | null,
+  terminal: Terminal,
 ): (string | null)[] {
   const lastFile = runs.lastFailure?.file ?? null;
   const keptFile = keepsLastFailure(retry?.mark ?? null, marks) ? lastFile : null;
+  const runFile = (path: string): EditableOutput => ({
+    flag: '--out',
+    path,
+    format: EDITABLE_FORMATS.scenario,
+    ownTexts: runs.ownTexts,
+  });
 
   const files = marks.map((mark, i) => {
     const name = nameOf(i);
     const otherName = name.replace(/\.yaml$/, '-new.yaml');
-    for (const old of [name, otherName]) if (old !== keptFile) rmSync(old, { force: true });
+    for (const old of [name, otherName]) if (old !== keptFile) removeEditableOutput(runFile(old), terminal);
 
     if (mark.scenario === null) return null;
     if (retry !== null && isSameRun(retry.mark, mark)) return keptFile;
 
     const file = name === keptFile ? otherName : name;
-    const test = toTest(mark.scenario);
-    writeOutputFile('--out', file, runs.studentFile === null ? test : nameStudentFile(test, runs.studentFile));
+    writeEditableOutput(runFile(file), formatRun(mark.scenario, runs.studentFile), terminal);
     return file;
   });
 

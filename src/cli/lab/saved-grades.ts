@@ -2,11 +2,16 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { VERSION } from '../../base/version.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { RUNS_REVISION } from '../../lab/replicated-log/steps.ts';
 import type { LabTask } from '../../lab/sandbox/grade-task.ts';
+import { RESULT_FORMATS, type ResultFormat } from '../io/output-formats.ts';
+import { type Output } from '../io/output.ts';
 import { gradeJson, type GradeJson, type GradingReportJson } from './json.ts';
+import { fileStem } from './student-names.ts';
+import type { StudentFile } from './submissions.ts';
 
 export type Regrade = GradingReportJson['regraded'][number];
 
@@ -18,6 +23,15 @@ export function gradeKey(task: LabTask, version = VERSION): string {
   return createHash('sha256')
     .update(JSON.stringify([version, task, ...(task.lab === LOG_LAB.id ? [RUNS_REVISION] : [])]))
     .digest('hex');
+}
+
+export function savedGradeFile(out: string, { student, lab }: StudentFile): Output<ResultFormat> {
+  return { flag: '--out', path: join(out, `${fileStem({ student, lab: lab.id })}.json`), format: RESULT_FORMATS.json };
+}
+
+/** Returns the failing runs that were saved with a grade. */
+export function savedScenarios(saved: GradeJson | null): string[] {
+  return saved?.marks.flatMap(({ scenario }) => scenario ?? []) ?? [];
 }
 
 export function readSavedGrade(file: string): GradeJson | null {

@@ -1,19 +1,18 @@
 /** Decides which submissions `zablab lab grade` grades, so that each one counts once and only for the assignment's lab. */
 
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { MANIFEST } from '../../lab/directory/define.ts';
 import type { LoadedLab } from '../../lab/directory/load.ts';
 import { acceptedFileNames, isProgramLab } from '../../lab/lab.ts';
 import { findLab } from '../../lab/labs.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { assertInputsSurvive } from '../io/overwrite.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { findEntry } from './entries.ts';
 import type { LabGradeFlags } from './grade-settings.ts';
 import { builtInLabs, LAB_COPY, requireLab } from './lab-directory.ts';
 import { describeFoundFiles } from './report.ts';
-import { collectSubmissions, type CollectedSubmissions, type StudentFile } from './submissions.ts';
+import { collectSubmissions, type CollectedSubmissions } from './submissions.ts';
 
 export interface SubmissionSelection extends CollectedSubmissions {
   /** Labs that the assignment accepts. */
@@ -58,17 +57,6 @@ export function selectSubmissions(
   const ownLabs = labs.flatMap(({ name }) => (findLab(name) === null ? [name] : []));
   const directories = [...ownLabs, ...[flags.out, flags.bugs].filter((each) => each !== undefined)];
   const exports = EXPORT_FLAGS.flatMap((flag) => flags[flag] ?? []);
-
-  // An earlier export may lie among the submissions, but it mustn't be one of them.
-  if (exports.some(existsSync)) {
-    assertInputsSurvive(
-      flags,
-      collectSubmissions(path, { labs, except: directories, isOneStudent, studentDepth }).submitted.flatMap(
-        listSourcePaths,
-      ),
-    );
-  }
-
   const except = [...directories, ...exports];
   const collected = collectSubmissions(path, { labs, except, isOneStudent, studentDepth });
   const { submitted, missing, skipped } = collected;
@@ -101,11 +89,4 @@ export function selectSubmissions(
   }
 
   return { labs: present, ...collected };
-}
-
-/** Lists a submission's files, and the directories and archives that hold them. */
-function listSourcePaths({ file, helpers = {} }: StudentFile): string[] {
-  const paths = Object.keys(helpers).map((name) => join(dirname(file), name));
-  for (let path = file; path !== dirname(path); path = dirname(path)) paths.push(path);
-  return paths;
 }

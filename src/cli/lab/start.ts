@@ -26,7 +26,8 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { isScenarioFile } from '../io/scenario-files.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -111,7 +112,9 @@ export async function startLab(
 
   for (const [name, text] of Object.entries(files)) {
     ensureWritableDirectory('lab start', dirname(join(folder, name)));
-    if (!existsSync(join(folder, name))) writeOutputFile('lab start', join(folder, name), text);
+    if (!existsSync(join(folder, name))) {
+      writeOutput({ flag: 'lab start', path: join(folder, name), format: RESULT_FORMATS.unused }, text);
+    }
   }
 
   packZablabInto(folder);

@@ -1,9 +1,10 @@
 /** Saves the traces of lab 7 runs, and tells the user how to open them. */
 
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradedItem } from '../../lab/grade.ts';
-import { writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { removeOutput, writeOutput } from '../io/output.ts';
 import { watchTraceCommand } from '../io/watch-command.ts';
 import type { GradeJson } from './json.ts';
 import { lastTestFile, type LastTest } from './last-test.ts';
@@ -31,9 +32,9 @@ function fileOf(folder: string, isRerun: boolean, grade: GradeJson, mark: number
 export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, marks: readonly GradedItem[]): void {
   if (traces === null) return;
   marks.forEach(({ trace }, i) => {
-    const file = fileOf(traces, isRerun, grade, i);
-    if (trace !== undefined) writeOutputFile('--out', file, trace);
-    else rmSync(file, { force: true });
+    const file = { flag: '--out', path: fileOf(traces, isRerun, grade, i), format: RESULT_FORMATS.json };
+    if (trace !== undefined) writeOutput(file, trace);
+    else removeOutput(file);
   });
 
   const steps = marks.map(({ points, of, trace }, i) => ({
@@ -41,9 +42,8 @@ export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, m
     hasPassed: points === of,
     hasTrace: trace !== undefined,
   }));
-  writeOutputFile(
-    '--out',
-    lastTestFile(traces, fileStem(grade)),
+  writeOutput(
+    { flag: '--out', path: lastTestFile(traces, fileStem(grade)), format: RESULT_FORMATS.json },
     JSON.stringify({ isRerun, steps } satisfies LastTest),
   );
 }

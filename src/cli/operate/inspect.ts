@@ -1,13 +1,10 @@
 /** `zablab inspect`: checks real servers' data directories and predicts their next start. */
 
-import { existsSync } from 'node:fs';
-import { basename } from 'node:path';
 import { pluralize } from '../../base/english.ts';
 import { zxidHex } from '../../base/zxid.ts';
 import { compareDirectories, type ZxidRangeWithHolders } from '../../datadir/compare.ts';
 import type { LogFile, SnapshotFile } from '../../datadir/directory.ts';
 import type { ZxidRange } from '../../datadir/log-file.ts';
-import { isDataFile } from '../../datadir/server-directories.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import {
   buildDirectoryReport,
@@ -21,8 +18,8 @@ import { scenarioFromDirectories } from '../../simulation/scenario-from-director
 import type { DataFileDescription } from '../../text/data-directories.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { assertWritableFile, writeOutputFile } from '../io/output.ts';
-import { assertNotInput, overwriteError } from '../io/overwrite.ts';
+import { EDITABLE_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeEditableOutput } from '../io/output.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parsePreset } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
@@ -34,26 +31,16 @@ import { progressBar } from './progress-bar.ts';
 export interface InspectFlags extends OutputFlags {
   readonly preset?: string;
   readonly out?: string;
+  readonly withData?: boolean;
   readonly withoutData?: boolean;
   readonly maxSize?: string;
 }
 
-export function inspectCommand(paths: readonly string[], flags: InspectFlags, terminal: Terminal): ExitCode {
-  const hasValues = flags.withoutData !== true;
-  if (flags.out === undefined && !hasValues) {
-    throw inputError(
-      '--without-data',
-      'this option only applies to a saved scenario. Add --out, for example: --out incident.yaml --without-data',
-    );
-  }
+const VALUES_LEFT_OUT = 'the scenario leaves out znode values and password hashes. To keep them, add --with-data.';
 
-  if (flags.out !== undefined) {
-    assertNotInput('--out', flags.out, paths);
-    assertWritableFile('--out', flags.out);
-  }
-  if (flags.out !== undefined && existsSync(flags.out) && isServerFile(basename(flags.out))) {
-    throw overwriteError('--out', flags.out);
-  }
+export function inspectCommand(paths: readonly string[], flags: InspectFlags, terminal: Terminal): ExitCode {
+  assertDataFlagsFit(flags);
+  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario });
 
   const preset = flags.preset === undefined ? undefined : parsePreset(flags.preset, '--preset');
   const servers = readDataDirectories(paths, flags, terminal);
@@ -65,8 +52,24 @@ export function inspectCommand(paths: readonly string[], flags: InspectFlags, te
     ...formatInspection(buildDirectoryReport(servers, next, history), isAbridged(flags, terminal), terminal),
   });
 
-  if (flags.out !== undefined) save(flags.out, scenarioFromDirectories(servers, next.preset, hasValues));
+  if (flags.out !== undefined) {
+    const hasValues = flags.withData === true;
+    save(flags.out, scenarioFromDirectories(servers, next.preset, hasValues), terminal);
+    if (!hasValues && flags.withoutData !== true) terminal.err(`zablab: ${VALUES_LEFT_OUT}\n`);
+  }
   return EXIT_CODE.ok;
+}
+
+function assertDataFlagsFit({ out, withData = false, withoutData = false }: InspectFlags): void {
+  if (withData && withoutData) throw inputError('--with-data', "can't be combined with --without-data. Choose one.");
+
+  if (out === undefined && (withData || withoutData)) {
+    const flag = withData ? '--with-data' : '--without-data';
+    throw inputError(
+      flag,
+      `this option only applies to a saved scenario. Add --out, for example: --out incident.yaml ${flag}`,
+    );
+  }
 }
 
 function readDataDirectories(
@@ -92,14 +95,14 @@ function readDataDirectories(
   }
 }
 
-function save(path: string, scenario: string): void {
+function save(path: string, scenario: string, terminal: Terminal): void {
   if (scenario.length > SCENARIO_BYTES_MAX) {
     throw inputError(
       '--out',
       `the scenario would have ${scenario.length} bytes, but the limit is ${SCENARIO_BYTES_MAX}. Write a scenario that names the directories with \`data\` instead.`,
     );
   }
-  writeOutputFile('--out', path, scenario);
+  writeEditableOutput({ flag: '--out', path, format: EDITABLE_FORMATS.scenario }, scenario, terminal);
 }
 
 function inputError(flag: string, message: string): InputError {
@@ -229,8 +232,4 @@ function spanJson({ count, first, last }: ZxidRange): { count: number; first: st
 
 function hexOrNone(zxid: number | null): string | null {
   return zxid === null ? null : zxidHex(zxid);
-}
-
-function isServerFile(name: string): boolean {
-  return name === 'myid' || isDataFile(name);
 }

@@ -8,8 +8,8 @@ import { InputError } from '../../scenario/input-error.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { makeSharedThreads } from '../experiment/threads.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { writeOutputFile } from '../io/output.ts';
-import { assertInputsSurvive } from '../io/overwrite.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { writeOutput } from '../io/output.ts';
 import { printResult, type CommandResult } from '../io/printer.ts';
 import { isFolder, otherFilesIn, scenariosIn } from '../io/scenario-files.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -33,7 +33,6 @@ export async function runFiles(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const files = named.flatMap(scenariosIn);
-  assertInputsSurvive(flags, files);
   for (const flag of ['level', 'trace', 'client', 'csv', 'plot'] as const) {
     if (flags[flag] !== undefined && files.length > 1) {
       throw new InputError(wholeFileLocation(`--${flag}`), 'only works with a single scenario.');
@@ -207,7 +206,10 @@ function writeJUnit(results: readonly FileResult[], unfinished: readonly string[
   const warnings = results.flatMap(({ file, json }) =>
     formatWarnings(file, json).map((text) => ({ subject: file, text })),
   );
-  writeOutputFile('--junit', junit, formatJUnitXml([...results.map(toJunitResult), ...skipped], warnings));
+  writeOutput(
+    { flag: '--junit', path: junit, format: RESULT_FORMATS.junit },
+    formatJUnitXml([...results.map(toJunitResult), ...skipped], warnings),
+  );
 }
 
 function toJunitResult({ file, json, failure }: FileResult): JUnitTestCase {

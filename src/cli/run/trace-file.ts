@@ -1,10 +1,10 @@
 /** `--trace OUT`: writes the events of a run as NDJSON while it executes. */
 
-import { closeSync, openSync, writeSync } from 'node:fs';
 import type { EventRecord } from '../../kernel/world.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { formatTraceHeader, formatTraceLine } from '../../simulation/trace-text.ts';
-import { withOutputErrors } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { openOutput } from '../io/output.ts';
 
 export interface TraceFile {
   readonly add: (record: EventRecord) => void;
@@ -14,13 +14,13 @@ export interface TraceFile {
 const FLUSH_THRESHOLD = 65_536;
 
 /** Opens the file. Throws InputError if it cannot be written. */
-export function openTraceFile(path: string, run: Run): TraceFile {
-  const handle = withOutputErrors('--trace', path, () => openSync(path, 'w'));
+export function openTraceFile(flag: string, path: string, run: Run): TraceFile {
+  const file = openOutput({ flag, path, format: RESULT_FORMATS.trace });
   let buffer = '';
   const flush = (): void => {
     const text = buffer;
     buffer = '';
-    withOutputErrors('--trace', path, () => writeSync(handle, text));
+    file.write(text);
   };
 
   const write = (text: string): void => {
@@ -33,7 +33,7 @@ export function openTraceFile(path: string, run: Run): TraceFile {
     add: (record) => write(formatTraceLine(run, record)),
     close: () => {
       flush();
-      closeSync(handle);
+      file.close();
     },
   };
 }

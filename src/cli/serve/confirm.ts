@@ -10,7 +10,8 @@ import { detectRelease, type ZooKeeperRelease } from '../../real-server/release.
 import { InputError } from '../../scenario/input-error.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
+import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { readRunInput } from '../io/run-input.ts';
 import type { RunFlags } from '../io/run-options.ts';
@@ -80,7 +81,9 @@ async function confirmWithServer(
     terminal,
   );
 
-  if (flags.record !== undefined) writeOutputFile('--record', flags.record, done.real.recording);
+  if (flags.record !== undefined) {
+    writeOutput({ flag: '--record', path: flags.record, format: RESULT_FORMATS.recording }, done.real.recording);
+  }
 
   const wallMs = performance.now() - start;
   const json = buildConfirmJson(named, real, done, wallMs);
@@ -126,7 +129,10 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
   }
 
   if (recorded !== undefined && flags.record !== undefined) {
-    writeOutputFile('--record', flags.record, recorded.done.real.recording);
+    writeOutput(
+      { flag: '--record', path: flags.record, format: RESULT_FORMATS.recording },
+      recorded.done.real.recording,
+    );
   }
 
   const json = buildConfirmFilesJson({
@@ -237,7 +243,7 @@ function checkFlags({ out, record, jar }: ConfirmFlags): string {
   if (out !== undefined && existsSync(out)) {
     throw new InputError({ file: '--out', line: 0, column: 0 }, `${out} already exists. Name a new directory.`);
   }
-  if (record !== undefined) assertWritableFile('--record', record);
+  if (record !== undefined) assertWritable({ flag: '--record', path: record, format: RESULT_FORMATS.recording });
   if (out !== undefined) tryNewFolder(out);
   return resolveClassPath(jar);
 }

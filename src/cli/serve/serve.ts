@@ -1,7 +1,6 @@
 /** `zablab serve`: serves real ZooKeeper clients from an ensemble of simulated servers. */
 
-import { appendFileSync, writeFileSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
@@ -19,6 +18,8 @@ import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeEditableOutput } from '../io/output.ts';
 import { parsePort } from '../io/port.ts';
 import { reportError } from '../io/report-error.ts';
 import { parseRunOptions, type RunFlags } from '../io/run-options.ts';
@@ -84,6 +85,10 @@ async function serve(
     );
   }
 
+  if (flags.record !== undefined) {
+    assertWritable({ flag: '--record', path: flags.record, format: RESULT_FORMATS.recording });
+  }
+
   let fail: (error: unknown) => void = () => undefined;
   const broken = new Promise<never>((_, reject) => (fail = reject));
   broken.catch(() => undefined); // avoids an unhandled rejection before the race below
@@ -91,11 +96,12 @@ async function serve(
     ...served,
     allowedHosts: parseAllowedHosts(flags.allowHost ?? [], '--allow-host'),
     recordTo: flags.record ?? null,
+    onRecordingStopped: terminal.noteLostOutput,
     startsSlowly: flags.fastStart !== true,
     store,
     log,
     onBroken: fail,
-    onChaos: makeChaosReporter(flags, log),
+    onChaos: makeChaosReporter(flags, log, terminal),
   };
 
   const started = await startServing(options);
@@ -147,30 +153,26 @@ function untilStdinCloses(): Promise<unknown> {
  * be written.
  */
 function makeChaosReporter(
-  { saveScript: file, script, quiet }: ServeFlags,
+  { saveScript: path, quiet }: ServeFlags,
   log: (line: string) => void,
+  terminal: Terminal,
 ): NonNullable<ServingOptions['onChaos']> {
-  const place = { file: '--save-script', line: 0, column: 0 };
-  if (file !== undefined && script !== undefined && resolve(file) === resolve(script)) {
-    throw new InputError(place, 'this would overwrite the file from --script. Choose another name.');
-  }
+  const file = path === undefined ? null : { flag: '--save-script', path, format: EDITABLE_FORMATS.script };
+  if (file !== null) assertWritable(file);
 
-  const write = (work: (path: string) => void): string | null => {
-    try {
-      if (file !== undefined) work(file);
-      return null;
-    } catch (error) {
-      return `can't write ${file}: ${error instanceof Error ? error.message : String(error)}`;
-    }
-  };
-
-  // Appending nothing tests the path, and keeps an earlier script until there's a new one.
-  const problem = write((path) => appendFileSync(path, ''));
-  if (problem !== null) throw new InputError(place, problem);
-  return (line, chaos) => {
+  let ownTexts: string[] = [];
+  return (line, { text }) => {
     if (quiet !== true) log(`chaos: ${line}`);
-    const failure = write((path) => writeFileSync(path, chaos.text));
-    if (failure !== null) log(failure);
+    if (file === null) return;
+
+    try {
+      writeEditableOutput({ ...file, ownTexts }, text, terminal);
+      ownTexts = [text];
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      log(error.message);
+      terminal.noteLostOutput();
+    }
   };
 }
 

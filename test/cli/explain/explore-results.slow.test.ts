@@ -233,12 +233,14 @@ test('a second search warns of the results that it replaces or leaves behind, an
     (await zablab(['explore', '-', '--out', join(folder, 'r.yaml')], { stdin })).err;
   expect([await explore(), await explore()]).toEqual(['', '']);
   for (const name of ['r-result-1.yaml', 'r-result-2.yaml', 'rr-result-3.yaml']) {
-    writeFileSync(join(folder, name), '# mine');
+    writeFileSync(join(folder, name), 'script: [] # mine');
   }
 
   const warnings = await explore();
-  expect(warnings).toMatch(/replacing \S+r-result-1\.yaml[^]*warning: \S+r-result-2\.yaml is left from before/);
+  expect(warnings).toMatch(
+    /kept the original as \S+r-result-1\.yaml\.orig[^]*warning: \S+r-result-2\.yaml is left from before/,
+  );
   for (const name of ['r-result-1.yaml.orig', 'r-result-2.yaml']) {
-    expect(readFileSync(join(folder, name), 'utf8')).toBe('# mine');
+    expect(readFileSync(join(folder, name), 'utf8')).toBe('script: [] # mine');
   }
 });

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, test } from 'vitest';
@@ -307,7 +307,7 @@ test('hunt --resume gets the same results as an uninterrupted hunt', async () =>
 
 test('hunt prints its counterexamples when it cannot write to the output directory', async () => {
   const out = newFolder();
-  mkdirSync(join(out, 'hunt.json.tmp'));
+  symlinkSync(join('missing', 'hunt.json'), join(out, 'hunt.json'));
   const hunted = await zablab(['hunt', ...EARLY_FIND, ...ALONE, '--out', out]);
   expect(hunted).toMatchObject({ code: 2, err: expect.stringContaining("can't write to") });
   expect(hunted.out).toMatch(/Cause: ZOOKEEPER-2845[^]*\n---\nname: /);

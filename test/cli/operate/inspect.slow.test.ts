@@ -1,10 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { inspectJson } from '../../../src/cli/operate/inspect-json.ts';
 import { fixtures } from '../../datadir/files.ts';
 import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
 import { expectTexts } from '../../support/messages.ts';
 
 const killed = ['s1', 's2', 's3'].map((name) => `${fixtures}3.8.0-leader-killed/${name}`);
@@ -31,6 +32,18 @@ test('inspect exits with 2 when a path is not a data directory', async () => {
     expect(code).toBe(2);
     expect(err).toContain('data director');
   }
+});
+
+test('inspect --out keeps values only with --with-data', async () => {
+  const save = async (...flags: string[]) => {
+    const saved = join(newFolder(), 'incident.yaml');
+    const { err } = await zablab(['inspect', ...killed, '--out', saved, ...flags]);
+    return { err, text: readFileSync(saved, 'utf8') };
+  };
+  const [usual, without, whole] = [await save(), await save('--without-data'), await save('--with-data')];
+  expect(usual).toEqual({ text: without.text, err: expect.stringContaining('leaves out znode values and password') });
+  expect(whole.err).toBe('');
+  expect(whole.text).not.toBe(without.text);
 });
 
 test('inspect --out writes a scenario that runs from the data directories, and --without-data requires it', async () => {

@@ -44,6 +44,7 @@ export function DataDirectoryReport({
           </Button>
         )}
       </div>
+      {scenario !== null && <p className="muted">{INCIDENT_TEXT.valuesLeftOut}</p>}
       {servers.map(({ name, path, files, start, refuses }) => (
         <section key={name}>
           <h3>

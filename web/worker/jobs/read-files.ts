@@ -206,7 +206,7 @@ function inspect(opened: readonly OpenedDirectory[]): Pick<DroppedFilesResult, '
   const bytes = opened.reduce((sum, { directory }) => sum + contentOf(directory), 0);
   return {
     directories: buildDirectoryReport(servers, next, compareDirectories(servers.map(({ directory }) => directory))),
-    scenario: bytes > SCENARIO_BYTES_MAX ? null : scenarioFromDirectories(servers, next.preset, true),
+    scenario: bytes > SCENARIO_BYTES_MAX ? null : scenarioFromDirectories(servers, next.preset, false),
   };
 }
 
