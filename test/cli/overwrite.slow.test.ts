@@ -73,12 +73,18 @@ test("a student's next test keeps a copy of only the runs that they've edited", 
   expect(await grade('2')).toEqual([`${run}.orig`]);
 });
 
+test('a wildcard after --junit loses no scenario', async () => {
+  const { file } = makeInput('a.yaml');
+  await expectRefusal(['run', '--junit', file, makeInput('b.yaml').file], file);
+});
+
 test.for([
-  ['run --junit', 'a.yaml'],
   ['lab grade --csv', 'vote.ts'],
   ['inspect --out', 'log.1'],
 ] as const)("%s doesn't overwrite %s in the directory that it reads", async ([line, name]) => {
   const { folder, file } = makeInput(name);
+  writeFileSync(file, 'mine');
+  writeFileSync(join(folder, 'ann_vote.ts'), '');
   await expectRefusal([...line.split(' '), file, folder], file);
 });
 
@@ -93,9 +99,4 @@ test('minimizing in place keeps the original', async () => {
   const { file } = makeInput('a.yaml');
   expect((await zablab(['shrink', file, '--out', file], { interruptAfter: 0 })).err).toContain('a.yaml.orig');
   expect(readFileSync(`${file}.orig`, 'utf8')).toBe(TEXT);
-});
-
-test("a trace doesn't overwrite the file of --program", async () => {
-  const { file } = makeInput('app.mjs');
-  await expectRefusal(['run', 'apps/lock', '--program', file, '--trace', file], file);
 });

@@ -44,10 +44,10 @@ test('a failed write leaves the earlier file whole', () => {
   expect(readFileSync(join(folder, 'r.xml'), 'utf8')).toBe('<testsuites/>');
 });
 
-test('an output to a redirected /dev/stdout follows what has been printed', () => {
+test('an output to a redirected /dev/stdout shares the file with what is printed', () => {
   const folder = newFolder();
   expect(runWithFileLimit(folder, 'unlimited', '--junit /dev/stdout > out').status).toBe(0);
-  expect(readFileSync(join(folder, 'out'), 'utf8')).toMatch(/OK[^]*<\/testsuites>/);
+  expect(readFileSync(join(folder, 'out'), 'utf8')).toMatch(/^<\?xml[^]*<\/testsuites>\n1 passed/);
 });
 
 test('a passing run exits with 0, narrates on stdout, and leaves stderr empty', () => {

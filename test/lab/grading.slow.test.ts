@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
 import { gradingReportJson, gradeJson } from '../../src/cli/lab/json.ts';
 import { describeRegrade, gradeKey, readSavedGrade } from '../../src/cli/lab/saved-grades.ts';
@@ -100,6 +100,22 @@ test("a broken --with command leaves the submission ungraded, and the result isn
   expect(readdirSync(saved)).toEqual([]);
   writeFileSync(box, '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
   expect(await gradeInBox()).toMatchObject({ submissions: [{ points: 0 }], notJudged: [] });
+});
+
+test.for([
+  ['is missing', null, "isn't installed"],
+  ["can't run", 'echo no namespaces >&2; exit 1', 'no namespaces'],
+  ["doesn't start the interpreter", 'case "$*" in *true) exit;; esac; exit 1', 'known-good log.js'],
+] as const)('a class is refused if bubblewrap %s', async ([, script, why]) => {
+  const [folder, bin] = [folderWith({ 'alice/log.js': 'process.exit();' }), newFolder()];
+  if (script !== null) writeFileSync(join(bin, 'bwrap'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  vi.stubEnv('PATH', script === null ? bin : `${bin}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+
+  const { code, out, err } = await grade(folder);
+  expect({ code, out, err }).toEqual({ code: 2, out: '', err: expect.stringContaining(why) });
+  expect(err).toContain("--with ''");
+  expect((await grade(folder, '--github')).code).toBe(1);
 });
 
 test('a --with command with an open quote is rejected', async () => {

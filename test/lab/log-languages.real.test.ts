@@ -1,10 +1,18 @@
-// Lab 7 in Java and Go, and inside a container. The starters run, and get the points for their finished parts.
+// Lab 7 in Java and Go, and all five languages in the sandbox. The starters run, and get the points for their finished parts.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { gradingReportJson } from '../../src/cli/lab/json.ts';
 import { gradeLogLab } from '../../src/cli/workers/log-grader.ts';
+import { findSandboxProblem } from '../../src/cli/workers/student-sandbox.ts';
 import type { Grade } from '../../src/lab/grade.ts';
+import { stripTypes } from '../../src/library/sandbox/strip-types.ts';
+import { zablab } from '../support/command-line.ts';
+import { newFolder } from '../support/folder.ts';
 import { suite, type Tool } from '../support/suites.ts';
 import { edited, type Edits } from './log/edits.ts';
 
@@ -13,14 +21,13 @@ const starter = (ending: string): string => readFileSync(`docs/labs/07-a-log-of-
 /** Its runs have few crashes. After each one, a process has to start, which takes longer than anything else. */
 const SEED = 13;
 
-async function graded(file: string, source: string, around = ''): Promise<Grade> {
-  const result = await gradeLogLab({ lab: 'log', file, source, scenarios: [], seed: SEED, seeds: 1, around }, () => {});
+async function graded(file: string, source: string): Promise<Grade> {
+  const result = await gradeLogLab({ lab: 'log', file, source, scenarios: [], seed: SEED, seeds: 1 }, () => {});
   if ('grade' in result) return result.grade;
   throw new Error(result.notJudged);
 }
 
 const pointsOf = ({ marks }: Grade): number[] => marks.map(({ points }) => points);
-const NONE = [0, 0, 0, 0, 0, 0, 0];
 /** Points of a submission that solves only the first two steps: a single server that stores its data. */
 const FIRST_TWO = [5, 10, 0, 0, 0, 0, 0];
 
@@ -45,7 +52,9 @@ const JAVA: Edits = [
   ],
 ];
 
-suite('labs in Java', findTool('install a JDK', 'javac', '-version'), () => {
+const JDK = findTool('install a JDK', 'javac', '-version');
+
+suite('labs in Java', JDK, () => {
   test('a Java solution passes the first two steps, and a compile error is reported', async () => {
     expect(pointsOf(await graded('log.java', edited(starter('.java'), JAVA)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.java', 'class Log {\n  int x = "";\n}');
@@ -90,7 +99,9 @@ const GO: Edits = [
   ],
 ];
 
-suite('labs in Go', findTool("install Debian's package golang-go", 'go', 'version'), () => {
+const GO_COMPILER = findTool("install Debian's package golang-go", 'go', 'version');
+
+suite('labs in Go', GO_COMPILER, () => {
   test('a Go solution passes the first two steps, and a compile error is reported', async () => {
     expect(pointsOf(await graded('log.go', edited(starter('.go'), GO)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.go', 'package main\nfunc main() { x := 1 }');
@@ -98,22 +109,60 @@ suite('labs in Go', findTool("install Debian's package golang-go", 'go', 'versio
   });
 });
 
-/** The `--with` argument from the manual. */
-const AROUND = /--with '([^']*)'/.exec(readFileSync('docs/grading.md', 'utf8'))?.[1] ?? '';
+const BUBBLEWRAP: Tool<true> =
+  findSandboxProblem() === null ? { found: true } : { install: "install Debian's package bubblewrap" };
+const PYTHON = readFileSync('test/lab/log/reference.py', 'utf8');
+const TYPESCRIPT = readFileSync('test/lab/log/reference.ts', 'utf8');
 
-suite(
-  'labs in bubblewrap',
-  findTool("install Debian's package bubblewrap", 'bwrap', '--ro-bind', '/', '/', '--unshare-all', 'true'),
-  () => {
-    test("the manual's bubblewrap command runs a program but hides the host's private directories", async () => {
-      const looks = edited(starter('.py'), [
-        ['        self.me = me\n', '        self.me = me\n        import os\n        log(os.listdir("/"))\n'],
-      ]);
-      const grade = await graded('log.py', looks, AROUND);
-      expect(pointsOf(grade)).toEqual(NONE);
-      const said = grade.marks.map(({ story = '' }) => story).join('\n');
-      expect(said).toMatch(/prints `\[[^`]*'usr'/);
-      expect(said).not.toMatch(/'(home|root|var|work)'/);
-    });
-  },
-);
+function classOf(files: Readonly<Record<string, string>>): string {
+  const folder = newFolder();
+  for (const [name, source] of Object.entries(files)) {
+    mkdirSync(join(folder, name, '..'), { recursive: true });
+    writeFileSync(join(folder, name), source);
+  }
+  return folder;
+}
+
+async function firstStepPoints(folder: string, ...flags: string[]): Promise<number[]> {
+  const { out, err } = await zablab(['lab', 'grade', folder, '--step', '1', '--runs', '1', '--json', ...flags]);
+  expect(err).toBe('');
+  return gradingReportJson.parse(JSON.parse(out)).submissions.map(({ points }) => points);
+}
+
+suite('labs in bubblewrap', BUBBLEWRAP, () => {
+  test('a class gets its points in each language that is installed', async () => {
+    const files = {
+      'ann/log.py': PYTHON,
+      'bob/log.ts': TYPESCRIPT,
+      'cat/log.js': stripTypes(TYPESCRIPT, 'log.ts'),
+      ...('found' in JDK && { 'dan/log.java': edited(starter('.java'), JAVA) }),
+      ...('found' in GO_COMPILER && { 'eve/log.go': edited(starter('.go'), GO) }),
+    };
+    expect(await firstStepPoints(classOf(files))).toEqual(Object.keys(files).map(() => 5));
+  });
+
+  test("only a student's own program, or one graded with --with '', reaches files and the network", async () => {
+    const listener = createServer((socket) => socket.destroy());
+    await once(listener.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void listener.close());
+
+    const other = join(classOf({ 'notes.txt': 'private' }), 'notes.txt');
+    const attempts = [
+      `open(${JSON.stringify(other)}).read()`,
+      `open(${JSON.stringify(`${other}.new`)}, "w")`,
+      `socket.create_connection(("127.0.0.1", ${(listener.address() as AddressInfo).port}))`,
+    ];
+    // It exits, and so gets no points, if one of the attempts works.
+    const source = `import socket, sys
+open("scratch", "w")
+${attempts.map((attempt) => `try: ${attempt}; sys.exit()\nexcept OSError: pass`).join('\n')}
+${PYTHON}`;
+
+    const folder = classOf({ 'ann/log.py': source });
+    expect(await firstStepPoints(folder)).toEqual([5]);
+    expect(await firstStepPoints(join(folder, 'ann'), '--secret', 'winter')).toEqual([5]);
+    expect(existsSync(`${other}.new`)).toBe(false);
+    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([0]);
+    expect(await firstStepPoints(folder, '--with', '')).toEqual([0]);
+  });
+});

@@ -25,7 +25,7 @@ const STEPS = ['--step', '1,2'];
 test('a failed step has a trace without the secret until the step passes', async () => {
   const [folder, out] = [newFolder(), newFolder()];
   const grade = (...more: string[]) =>
-    zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', '--secret', 'midwinter', ...more]);
+    zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', '--secret', 'midwinter', '--with', '', ...more]);
   const traces = (): string[] => readdirSync(out).filter((name) => name.endsWith('.trace.json'));
   writeFileSync(join(folder, 'log.py'), STARTER);
   expect((await grade('--step', '1')).out).toContain('save its trace by adding --out');

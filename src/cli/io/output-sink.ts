@@ -55,7 +55,7 @@ export function openOutputSink(path: string, mode?: number): OutputSink {
   }
 }
 
-function openInPlace(path: string, mode?: number): OutputSink {
+export function openInPlace(path: string, mode?: number): OutputSink {
   const handle = openSync(path, 'w', mode);
   let isOpen = true;
   const close = (): void => {

@@ -10,7 +10,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 import { readFilePart } from '../operate/read-chunks.ts';
 import type { EditableFormat, OutputFormat, ResultFormat } from './output-formats.ts';
-import { isReplaced, openOutputSink } from './output-sink.ts';
+import { isReplaced, openInPlace, openOutputSink, type OutputSink } from './output-sink.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Output<Format extends OutputFormat = OutputFormat> {
@@ -52,10 +52,13 @@ export function assertWritable(output: Output): void {
   }
 }
 
-/** Throws InputError where `assertWritable` does. An earlier file stays as it is until the stream is closed. */
+/**
+ * Throws InputError where `assertWritable` does. A new file can be read as it grows, but an earlier one stays as it is
+ * until the stream is closed.
+ */
 export function openOutput(output: Output<ResultFormat>): OutputStream {
   assertWritable(output);
-  return openStream(output);
+  return openStream(output, existsSync(output.path) ? openOutputSink : openInPlace);
 }
 
 export function writeOutput(output: Output<ResultFormat>, content: string | Uint8Array): void {
@@ -130,13 +133,13 @@ function keepOriginal(output: Output, earlier: Buffer, terminal: Terminal): void
 }
 
 function writeWhole(output: Output, content: string | Uint8Array, mode?: number): void {
-  const stream = openStream(output, mode);
+  const stream = openStream(output, (path) => openOutputSink(path, mode));
   stream.write(content);
   stream.close();
 }
 
-function openStream(output: Output, mode?: number): OutputStream {
-  const sink = withOutputErrors(output, () => openOutputSink(output.path, mode));
+function openStream(output: Output, open: (path: string) => OutputSink): OutputStream {
+  const sink = withOutputErrors(output, () => open(output.path));
   let isOpen = true;
   const attempt = (act: () => void): void => {
     if (!isOpen) return;

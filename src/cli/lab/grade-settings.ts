@@ -45,6 +45,8 @@ export interface Settings extends TraceFolder {
   readonly limitMs: number | null;
   /** Command line that wraps programs of lab 7, such as `docker run`; empty for none. */
   readonly around: string;
+  /** Whether those programs run in bubblewrap. */
+  readonly isSandboxed: boolean;
   readonly out: string | null;
   /** The steps of lab 7 to grade; null for all. */
   readonly steps: readonly number[] | null;
@@ -81,6 +83,7 @@ export function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Se
     ...parseRerunSettings(flags, false),
     traces: flags.out ?? null,
     around: flags.with ?? '',
+    isSandboxed: false,
     bugsOf: (student) => (secret === undefined ? null : assignBugs(student, secret, own)),
     practice: null,
   };

@@ -1,7 +1,6 @@
 /** Grades submissions on several threads. Grading is repeatable: the same submission always gets the same points. */
 
 import { createHmac } from 'node:crypto';
-import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { VERSION } from '../../base/version.ts';
 import { stepLines } from '../../explain/explanation-text.ts';
@@ -29,7 +28,7 @@ import {
   savedScenarios,
   type Regrade,
 } from './saved-grades.ts';
-import { originalFileName } from './student-names.ts';
+import { programFileName } from './student-names.ts';
 import type { StudentFile } from './submissions.ts';
 import { saveTraces } from './traces.ts';
 
@@ -125,15 +124,12 @@ function makeTask({ lab, student, file, source, helpers }: StudentFile, settings
   return {
     ...taskForLab(lab),
     source,
-    file: isProgramLab(lab)
-      ? originalFileName(basename(file))
-          .toLowerCase()
-          .replace(/\.txt$/, '')
-      : submissionFileName(lab),
+    file: isProgramLab(lab) ? programFileName(file) : submissionFileName(lab),
     seed: firstSeed(lab.id, secret),
     seeds,
     isPractice: secret === '',
     ...(isProgramLab(lab) && settings.around !== '' ? { around: settings.around } : {}),
+    ...(isProgramLab(lab) && settings.isSandboxed ? { isSandboxed: true } : {}),
     ...(helpers === undefined ? {} : { helpers }),
     ...(steps === null ? {} : { steps }),
     rerun,

@@ -36,6 +36,7 @@ import {
   formatRegrades,
   formatWrittenAnswers,
 } from './report.ts';
+import { chooseSandbox } from './sandbox-choice.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
 import {
   formatGrade,
@@ -71,14 +72,15 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const given = parseGradeSettings(flags, terminal);
   const studentDepth =
     flags.studentDepth === undefined ? undefined : parseWholeNumber(flags.studentDepth, '--student-depth', 9);
-  const { labs, submitted, missing, skipped, unclear } = selectSubmissions(folder, flags, studentDepth);
+  const selection = selectSubmissions(folder, flags, studentDepth);
+  const { labs, submitted, missing, skipped, unclear } = selection;
 
   // Only lab 7 has to run again for its details.
   const needsEveryEvent = isDetailed(flags) && submitted.some(({ lab }) => isProgramLab(lab));
   const rerunSettings = parseRerunSettings(flags, needsEveryEvent);
   const own = folder === '.' && submitted.length === 1 && flags.secret === undefined ? submitted[0] : undefined;
   const practice = own === undefined ? null : openPractice(own, flags, rerunSettings.isRerun, terminal);
-  const settings = { ...given, ...rerunSettings, practice };
+  const settings = { ...given, ...rerunSettings, practice, isSandboxed: chooseSandbox(selection, flags) };
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) {

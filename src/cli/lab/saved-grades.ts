@@ -18,8 +18,8 @@ export type Regrade = GradingReportJson['regraded'][number];
 /** Their grades have the version only inside the key. */
 const UNRECORDED_VERSIONS = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
 
-/** Hashes everything that affects the points. */
-export function gradeKey(task: LabTask, version = VERSION): string {
+/** Hashes everything that affects the points, which the sandbox doesn't. */
+export function gradeKey({ isSandboxed: _, ...task }: LabTask, version = VERSION): string {
   return createHash('sha256')
     .update(JSON.stringify([version, task, ...(task.lab === LOG_LAB.id ? [RUNS_REVISION] : [])]))
     .digest('hex');

@@ -1,6 +1,7 @@
 /** Works out students' names from the names of their files and directories. */
 
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
 
 /** Moodle's "Download all submissions" starts each name with the student's name and participant number. */
 const MOODLE_NAME = /^(.*)_(\d+)_assignsubmission_[a-z]+/s;
@@ -41,7 +42,7 @@ export function parseCanvasName(text: string): CanvasUpload | null {
   return name === undefined ? null : { user: `${name}_${id}`, fileId: Number(fileId), fileName };
 }
 
-export const originalFileName = (name: string): string => parseCanvasName(name)?.fileName ?? name;
+const originalFileName = (name: string): string => parseCanvasName(name)?.fileName ?? name;
 
 /** The name for a table of `all` students. Participants with the same name keep their numbers. */
 export function displayName(student: string, all: readonly string[]): string {
@@ -61,4 +62,11 @@ export function fileStem({ student, lab }: { readonly student: string; readonly 
   if (Buffer.byteLength(student) <= STEM_BYTES_MAX && !FORBIDDEN_IN_FILE_NAME.test(student)) return `${student}-${lab}`;
   const start = student.replaceAll(/[^\w -]/g, '').slice(0, 100);
   return `${start}-${createHash('sha256').update(student).digest('hex').slice(0, 8)}-${lab}`;
+}
+
+/** Returns the name that tells a lab 7 program's language, without what a course system or an editor has added. */
+export function programFileName(file: string): string {
+  return originalFileName(basename(file))
+    .toLowerCase()
+    .replace(/\.txt$/, '');
 }

@@ -26,7 +26,10 @@ interface ChosenFiles extends Pick<GradingReportJson, 'missing' | 'skipped'> {
   readonly submitted: StudentFile[];
 }
 
-export type CollectedSubmissions = ChosenFiles & Pick<GradingReportJson, 'unclear'>;
+export interface CollectedSubmissions extends ChosenFiles, Pick<GradingReportJson, 'unclear'> {
+  /** Whether the directory holds students, even if only one, rather than one student's files. */
+  readonly isClass: boolean;
+}
 
 export interface CollectOptions {
   readonly labs: readonly LoadedLab[];
@@ -83,7 +86,7 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
   const listed = root.list?.() ?? 'a file';
   const own = root.list === null ? basename(dirname(resolve(path))) : withoutArchiveSuffix(root, options.labs);
   if (typeof listed === 'string') {
-    return { ...chooseFiles(own, filesBelow(root, own, options), options.labs), unclear: [] };
+    return { ...chooseFiles(own, filesBelow(root, own, options), options.labs), unclear: [], isClass: false };
   }
 
   const entries = relevantEntries(listed, options);
@@ -104,12 +107,13 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
       owner.files.map((file) => ({ ...file, student: own, base: path, depth: file.depth + 1 })),
     );
     const chosen = chooseFiles(own, [...direct, ...files], options.labs);
-    if (options.isOneStudent) return { ...chosen, unclear: [] };
+    if (options.isOneStudent) return { ...chosen, unclear: [], isClass: false };
 
     const isHandout = entries.some(({ name }) => name === 'package.json');
     return {
       ...withUnusedEntries(chosen, owners, own),
       unclear: isHandout ? [] : unclear.map((each) => ({ ...each, student: own })),
+      isClass: false,
     };
   }
 
@@ -138,6 +142,7 @@ function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
       })),
     ],
     unclear: [...unclear, ...nested.flatMap((each) => each.unclear)],
+    isClass: true,
   };
 }
 
@@ -209,7 +214,7 @@ function collectSections(
   sections: readonly Owner[],
   taken: readonly string[],
   options: Search,
-): CollectedSubmissions[] {
+): Omit<CollectedSubmissions, 'isClass'>[] {
   const studentDepth = options.studentDepth === undefined ? undefined : options.studentDepth - 1;
   const parts = sections.map(({ entry }) => collectBelow(entry, { ...options, studentDepth }));
   const names = [

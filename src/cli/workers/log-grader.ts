@@ -1,4 +1,4 @@
-/** Grades lab 7. The student's program may be in any language and runs with the grader's permissions. */
+/** Grades lab 7. The student's program may be in any language, and runs as a process of its own. */
 
 import { extname } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
@@ -9,15 +9,14 @@ import { checkProgram, type ProgramVerdict } from '../../lab/replicated-log/chec
 import { totalLogLabGrade, gradeLogSteps, unrunnableGrade } from '../../lab/replicated-log/log-lab.ts';
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { RESPONSE_TIMEOUT_MS } from './student-channel.ts';
 import { prepareStudentProgram, MissingToolError } from './student-command.ts';
 import { openProcessPool, type StudentCommand } from './student-process.ts';
+import { sandboxCommand } from './student-sandbox.ts';
 import { clearWorkspace, makeWorkspace, openEmptyFolder } from './student-workspace.ts';
 import { testWrapperCommand } from './student-wrapper.ts';
 
 export type LogGradeResult = { readonly grade: Grade } | { readonly notJudged: string };
-
-/** Limit for one answer of the program, in milliseconds. Most answers take 0.1 ms. */
-const RESPONSE_TIMEOUT_MS = 5000;
 
 export async function gradeLogLab(
   task: LabTask,
@@ -27,18 +26,17 @@ export async function gradeLogLab(
   const lab = labOfTask(task);
   assert(isProgramLab(lab), 'the task is for lab 7');
   const command = { around: task.around ?? '', workspace, patienceMs: RESPONSE_TIMEOUT_MS };
+  const { isSandboxed = false } = task;
   openEmptyFolder(workspace);
   try {
-    const verdict = await runLabChecks(
-      { ...command, argv: prepareStudentProgram(task, workspace.folder) },
-      lab,
-      task,
-      onRuns,
-    );
+    const bare = prepareStudentProgram(task, workspace.folder);
+    const argv = isSandboxed ? sandboxCommand(bare, workspace.folder) : bare;
+    const verdict = await runLabChecks({ ...command, argv }, lab, task, onRuns);
 
     // A broken wrapper looks like a program that exits or prints garbage.
-    const isSuspect = command.around !== '' && verdict.failed.some((each) => each?.violation?.rule === 'I/O protocol');
-    const failure = isSuspect ? testWrapperCommand(task.file, command) : null;
+    const isWrapped = isSandboxed || command.around !== '';
+    const isSuspect = isWrapped && verdict.failed.some((each) => each?.violation?.rule === 'I/O protocol');
+    const failure = isSuspect ? testWrapperCommand(task.file, command, isSandboxed) : null;
     if (failure !== null) return { notJudged: failure };
 
     const late = verdict.failed.find((each) => each?.violation?.rule === 'response time limit') ?? null;

@@ -29,6 +29,9 @@ export interface StudentChannel {
 /** How often a channel counts the time that it has waited. */
 export const TICK_MS = 100;
 
+/** Limit for one answer of the program, in milliseconds. Most answers take 0.1 ms. */
+export const RESPONSE_TIMEOUT_MS = 5000;
+
 export const RESPONSE_BYTES_MAX = 1_000_000;
 
 /** The line of `sh` that runs its arguments inside the wrapper. */

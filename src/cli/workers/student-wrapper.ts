@@ -1,11 +1,13 @@
-/** Checks the `--with` command, so that a broken container never costs a student points. */
+/** Checks the sandbox and the `--with` command, so that a broken container never costs a student points. */
 
 import { spawnSync } from 'node:child_process';
 import { extname } from 'node:path';
-import { wrapperScript } from './student-channel.ts';
-import { prepareStudentProgram } from './student-command.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { RESPONSE_TIMEOUT_MS, wrapperScript } from './student-channel.ts';
+import { MissingToolError, prepareStudentProgram } from './student-command.ts';
 import { openProcessPool, type StudentCommand } from './student-process.ts';
-import { openEmptyFolder } from './student-workspace.ts';
+import { sandboxCommand } from './student-sandbox.ts';
+import { clearWorkspace, makeWorkspace, openEmptyFolder } from './student-workspace.ts';
 
 /** Returns the shell's message if the command has a syntax error; null otherwise. */
 export function wrapperSyntaxError(around: string): string | null {
@@ -34,20 +36,43 @@ const PROBES: Readonly<Record<string, { readonly file: string; readonly source: 
 };
 
 /**
- * Runs a correct program in the language of `file` inside the wrapper. Returns why that failed; null if it worked.
- * Empties the workspace.
+ * Runs a correct program in the language of `file` inside the wrapper or the sandbox. Returns why that failed; null if
+ * it worked. Empties the workspace.
  */
-export function testWrapperCommand(file: string, command: Omit<StudentCommand, 'argv'>): string | null {
+export function testWrapperCommand(
+  file: string,
+  command: Omit<StudentCommand, 'argv'>,
+  isSandboxed: boolean,
+): string | null {
   const { around, workspace } = command;
   openEmptyFolder(workspace);
-  const argv = prepareStudentProgram({ ...(PROBES[extname(file)] ?? JAVASCRIPT), around }, workspace.folder);
+  const probe = PROBES[extname(file)] ?? JAVASCRIPT;
+  const bare = prepareStudentProgram({ ...probe, around }, workspace.folder);
+  const argv = isSandboxed ? sandboxCommand(bare, workspace.folder) : bare;
   const processes = openProcessPool({ ...command, argv }, true);
   try {
     const response = processes.take().ask('{}');
-    return 'protocolError' in response
-      ? `the --with command failed to run a known-good test program. It ${response.protocolError.replaceAll('\n', ' ')}`
-      : null;
+    if (!('protocolError' in response)) return null;
+
+    const wrapper = isSandboxed ? 'bubblewrap' : 'the --with command';
+    const program = isSandboxed ? probe.file : 'test program';
+    return `${wrapper} failed to run a known-good ${program}. It ${response.protocolError.replaceAll('\n', ' ')}`;
   } finally {
     processes.close();
+  }
+}
+
+/** Returns why a program in the language of `file` can't start in the sandbox; null if nothing speaks against it. */
+export function testSandbox(file: string): string | null {
+  const workspace = makeWorkspace();
+  try {
+    return testWrapperCommand(file, { around: '', workspace, patienceMs: RESPONSE_TIMEOUT_MS }, true);
+  } catch (error) {
+    // Without its toolchain, a program never starts. It's listed as not graded, and the rest of the class is graded.
+    if (error instanceof MissingToolError) return null;
+    if (error instanceof InputError) return `a known-good ${error.message}`;
+    throw error;
+  } finally {
+    clearWorkspace(workspace);
   }
 }

@@ -21,6 +21,8 @@ export interface LabTask extends GradeTask {
   readonly definition?: LabFiles;
   /** Command that runs the student's program, such as that of a container; absent if the program is started directly. */
   readonly around?: string;
+  /** Whether the program runs in bubblewrap. */
+  readonly isSandboxed?: boolean;
   /** The program's other source files by name. */
   readonly helpers?: Readonly<Record<string, string>>;
   /** The steps of lab 7 to grade; absent for all of the lab's. */
