@@ -1,6 +1,6 @@
 /** The formats that commands write, and how to recognize an earlier file in each, which a command may replace. */
 
-import { isRecordingFile } from '../../simulation/recording-format.ts';
+import { isRecordingFile } from '../../scenario/recording-format.ts';
 
 export interface OutputFormat {
   /** Completes "it isn't ...". */
