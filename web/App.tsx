@@ -11,7 +11,7 @@ import { SkipLinks } from './shell/frame/SkipLinks.tsx';
 import { TimelinePane, Workbench } from './shell/frame/Workbench.tsx';
 import { listenToKeys } from './shell/keys.ts';
 import { Notices } from './shell/Notices.tsx';
-import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
+import { ErrorBoundary } from './browser/ui/ErrorBoundary.tsx';
 import { CommandPalette } from './shell/palette/Palette.tsx';
 import { usePopup } from './run/use-popup.ts';
 import { HELP_TEXT } from './text/help.ts';

@@ -7,7 +7,7 @@ import { App } from './App.tsx';
 import { startWorker } from './run/connection.ts';
 import { EMBEDDED } from './store/embed.ts';
 import { PANE_COMPONENTS } from './shell/catalog.ts';
-import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
+import { ErrorBoundary } from './browser/ui/ErrorBoundary.tsx';
 import { restoreTheme } from './site/theme.ts';
 import { PANE_NAMES } from './store/panes.ts';
 import { loadDefaultScenario } from './run/load-library.ts';

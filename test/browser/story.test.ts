@@ -267,12 +267,15 @@ suite('browser', findChromium(), (chromium) => {
   test("Watch sets a watch at once, and the servers' cards list the znode's children", async () => {
     const page = await openFast('#s=basics/live-group&seed=1&e=882', LAPTOP);
     await atEvent(page, 882);
+    const prompt = page.locator('.zk-input').first();
+    await prompt.fill('get /half');
     await page
       .getByRole('treeitem', { name: /^online/ })
       .locator('b')
       .click();
     await page.getByRole('button', { name: 'Watch', exact: true }).click();
     await page.locator('.znode-watch', { hasText: 'Watched by alice' }).waitFor();
+    expect(await prompt.inputValue()).toBe('get /half');
     await server(page, 's1').getByText('[alice, bob]').waitFor();
 
     for (const line of ['kill: bob', '40s']) await runCommand(page, line);

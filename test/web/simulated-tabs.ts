@@ -1,6 +1,7 @@
 // Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all
 // share localStorage.
 
+import * as zod from 'zod';
 import * as hash from '../../src/base/hash.ts';
 import * as version from '../../src/base/version.ts';
 import * as courseOrder from '../../src/lab/course.ts';
@@ -14,6 +15,7 @@ import type * as Failures from '../../web/store/last-failures.ts';
 import type * as Programs from '../../web/store/saved-program.ts';
 import type * as Works from '../../web/store/saved-work.ts';
 import type * as SiteCourse from '../../web/store/site-course.ts';
+import type * as WorkFile from '../../web/store/work-file.ts';
 import { moduleLoader } from './module-copies.ts';
 
 type Values = Record<string, string>;
@@ -25,7 +27,7 @@ interface StorageEvent {
 }
 
 export interface SimulatedTab extends Readonly<
-  typeof Programs & typeof Works & typeof Course & typeof SiteCourse & typeof Scores & typeof Failures
+  typeof Programs & typeof Works & typeof Course & typeof SiteCourse & typeof Scores & typeof Failures & typeof WorkFile
 > {
   /** Its sessionStorage, which a reloaded or duplicated tab starts with. */
   readonly session: Values;
@@ -40,6 +42,7 @@ export interface SimulatedBrowser {
 }
 
 const STATELESS: Readonly<Record<string, object>> = {
+  zod,
   'src/base/hash.ts': hash,
   'src/base/version.ts': version,
   'src/programs/files.ts': files,
@@ -81,6 +84,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
       'site-course',
       'lab-scores',
       'last-failures',
+      'work-file',
     ];
 
     const page = Object.assign({}, ...names.map((name) => load(`web/store/${name}.ts`)));

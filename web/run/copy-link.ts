@@ -1,7 +1,8 @@
 /** Makes the link to the current moment. */
 import { announce } from '../browser/announce.ts';
 import { copyText } from '../browser/clipboard.ts';
-import { update } from '../store/store.ts';
+import { isChaosOn } from '../store/state.ts';
+import { getState, update } from '../store/store.ts';
 import { COPIED_LABEL } from '../text/page.ts';
 import { replaceFragment } from './address-bar.ts';
 import { fetchHashes } from './connection.ts';
@@ -20,9 +21,9 @@ export async function currentUrl(): Promise<string> {
   return new URL(fragment, location.href).href;
 }
 
-/** Copies the link to the clipboard. Without clipboard access, opens the dialog from which the user can copy it by hand. */
+/** Copies the link to the clipboard. Share opens if the user has to copy it by hand, or must know that it lacks Chaos. */
 export async function copyLink(): Promise<void> {
   const isCopied = await copyText(await currentUrl());
   if (isCopied) announce(COPIED_LABEL);
-  else update((draft) => void (draft.popup = 'share'));
+  if (!isCopied || isChaosOn(getState())) update((draft) => void (draft.popup = 'share'));
 }

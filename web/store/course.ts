@@ -12,6 +12,7 @@ import {
   type CourseTask,
 } from '../../src/lab/course.ts';
 import { isLabFinished } from './lab-scores.ts';
+import { requestPersistentStorage } from './persistent-storage.ts';
 import { addToSetting, readSetting, readSettingList, saveSetting } from './saved-settings.ts';
 import { currentCourse } from './site-course.ts';
 import {
@@ -110,5 +111,8 @@ export function saveStep(place: LessonBookmark, challenges: readonly number[]): 
   }
 
   const solved = solvedChallenges(id);
-  if (step === steps && challenges.every((each) => solved.includes(each))) addToSetting('lessons', id);
+  if (step === steps && challenges.every((each) => solved.includes(each))) {
+    addToSetting('lessons', id);
+    requestPersistentStorage();
+  }
 }

@@ -1,5 +1,5 @@
 /** Each lab's best score, with its own copy of the code that earned it, so that no later edit changes that code. */
-import { readSetting, saveSetting } from './saved-settings.ts';
+import { listSettings, readSetting, saveSetting } from './saved-settings.ts';
 import { workStore } from './saved-work.ts';
 
 export interface LabScore {
@@ -11,7 +11,8 @@ export interface LabScore {
 /** Scores that the browser couldn't store last until the page closes. */
 const unstored = new Map<string, LabScore>();
 
-const settingOf = (lab: string): string => `best-score-${lab}`;
+const SETTING_PREFIX = 'best-score-';
+const settingOf = (lab: string): string => SETTING_PREFIX + lab;
 
 /** Scores are compared by share, because an instructor can change a lab's points. */
 const shareOf = (score: LabScore | null): number => (score === null ? 0 : score.points / score.of);
@@ -20,6 +21,16 @@ export function readBestScore(lab: string): LabScore | null {
   const stored = readStoredScore(lab);
   const own = unstored.get(lab) ?? null;
   return shareOf(own) > shareOf(stored) ? own : stored;
+}
+
+export function listBestScores(): (LabScore & { readonly lab: string })[] {
+  const stored = listSettings().flatMap((name) =>
+    name.startsWith(SETTING_PREFIX) ? name.slice(SETTING_PREFIX.length) : [],
+  );
+  return [...new Set([...stored, ...unstored.keys()])].flatMap((lab) => {
+    const score = readBestScore(lab);
+    return score === null ? [] : { lab, ...score };
+  });
 }
 
 export const isLabFinished = (lab: string): boolean => shareOf(readBestScore(lab)) === 1;

@@ -6,6 +6,7 @@
 import { createStore } from '../browser/create-store.ts';
 import { readTabValue, writeTabValue } from '../browser/tab-storage.ts';
 import { EMBEDDED } from './embed.ts';
+import { requestPersistentStorage } from './persistent-storage.ts';
 
 type StorageProblem = 'blocked' | 'full' | 'too-large';
 
@@ -60,9 +61,13 @@ export function makeWorkId(): string {
 /** Lists a program's versions, or else the scenarios. The latest edit comes first, and damaged entries last. */
 export function listWork(program?: string): Work[] {
   if (EMBEDDED !== null && program === undefined) return [];
+  const own = listAllWork().filter((each) => each.program === program);
+  return own.sort((a, b) => (b.editedAt ?? 0) - (a.editedAt ?? 0));
+}
+
+export function listAllWork(): Work[] {
   const ids = new Set([...storedIds(), ...workStore.get().unstored.map(({ id }) => id)]);
-  const all = [...ids].flatMap((id) => readWork(id) ?? []);
-  return all.filter((each) => each.program === program).sort((a, b) => (b.editedAt ?? 0) - (a.editedAt ?? 0));
+  return [...ids].flatMap((id) => readWork(id) ?? []);
 }
 
 export function readWork(id: string): Work | null {
@@ -74,6 +79,8 @@ export function readWork(id: string): Work | null {
 
 /** If this fails, the entry's last stored text stays in the browser. */
 export function saveWork(entry: Entry, editedAt = Date.now()): void {
+  if (entry.isGiven !== true) requestPersistentStorage();
+
   const problem = writeStored(entry, editedAt);
   const others = workStore.get().unstored.filter((each) => each.id !== entry.id);
   setUnstored(problem === null ? others : [...others, { ...entry, editedAt, problem }]);

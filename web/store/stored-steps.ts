@@ -39,8 +39,13 @@ export function saveReachedStep({ id, step, steps }: LessonBookmark): void {
 
 /** Returns the steps of the lesson whose challenge the reader has solved. */
 export function solvedChallenges(id: string): number[] {
+  const solved = listSolvedChallenges().filter((each) => each.id === id);
+  return [...new Set(solved.map(({ step }) => step))];
+}
+
+export function listSolvedChallenges(): Pick<LessonBookmark, 'id' | 'step'>[] {
   const solved = [...readSteps('solved-steps'), ...readSteps('challenges').map(renumber)];
-  return [...new Set(solved.filter((each) => each.id === id).map(({ step }) => step))];
+  return solved.map(({ id, step }) => ({ id, step }));
 }
 
 export function saveChallenge(id: string, step: number): void {

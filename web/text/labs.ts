@@ -18,7 +18,11 @@ export const LABS_TEXT = {
   grade: 'Grade',
   grading: 'Grading your program…',
   stop: 'Stop',
+  open: 'Open',
   save: 'Save',
+  handIn: (file: string): string => `To hand in your work, press Save and submit ${file}.`,
+  otherFile: (dropped: string, own: string): string =>
+    `This lab’s file is ${own}, but you dropped ${dropped}. Drop that on its own lab, or press Open to use it here.`,
   reset: 'Start over',
   undoReset: 'Undo Start over',
   hints: 'Hints',

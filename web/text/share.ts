@@ -12,6 +12,7 @@ const LOCAL_ADDRESS = /^file:|^https?:\/\/(?:(?:[\w.-]+\.)?localhost|127(?:\.\d+
 export const SHARE_TEXT = {
   link: 'Link to this moment',
   linkHint: 'The link contains the scenario, the seed, your actions, and the current event. Nothing is uploaded.',
+  chaos: 'The link has the faults that Chaos has caused so far, but it opens with Chaos off.',
   /** Empty unless the link has an address that only this computer can open. */
   receiver: (address: string): string =>
     LOCAL_ADDRESS.test(address)

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { currentCaption } from '../../../web/run/playback/caption.ts';
 import { runStatus } from '../../../web/store/run-status.ts';
+import { isChaosOn } from '../../../web/store/state.ts';
 import { isFollowingStep, storyPlace } from '../../../web/store/story.ts';
 import { COMMANDS, startPaused, SUBJECTS } from './commands.ts';
 import type { PageOptions, VirtualPage } from './virtual-page.ts';
@@ -91,7 +92,7 @@ async function checkRoundTrips(page: VirtualPage): Promise<void> {
   expect(workOf(await hurry()), 'restarted worker').toEqual(work);
 
   // A link has the faults that chaos has injected, but injects no more.
-  if (page.isChaosOn(page.getState())) void page.setChaosEnabled(false);
+  if (isChaosOn(page.getState())) void page.setChaosEnabled(false);
   const panes = panesOf(await hurry());
   expect(panesOf(await reopen({})), 'link').toEqual(panes);
   if (lessonProgress !== null) return;

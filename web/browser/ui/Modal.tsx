@@ -3,6 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { Modal as AriaModal, Dialog, ModalOverlay } from 'react-aria-components';
 import { CONTROLS_TEXT } from '../../text/controls.ts';
 import { Icon } from '../icons.tsx';
+import { PopupContent } from './PopupContent.tsx';
 import './ui.css';
 
 interface Props {
@@ -18,7 +19,7 @@ export function Modal({ title, className, children, ...state }: Props): ReactEle
     <ModalOverlay className="ui-scrim" isDismissable {...state}>
       <AriaModal className={`ui-pop ui-modal ${className}`}>
         <Dialog aria-label={title}>
-          {children}
+          <PopupContent>{children}</PopupContent>
           <button
             type="button"
             className="plain ui-modal-close"

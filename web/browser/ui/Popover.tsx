@@ -4,6 +4,7 @@ import { Popover as AriaPopover, Dialog, OverlayTriggerStateContext, type Popove
 import { CONTROLS_TEXT } from '../../text/controls.ts';
 import { Icon } from '../icons.tsx';
 import { NARROW_SCREEN_QUERY, useMediaQuery } from '../use-media.ts';
+import { PopupContent } from './PopupContent.tsx';
 import './ui.css';
 
 export interface OverlayProps extends Omit<PopoverProps, 'children' | 'className'> {
@@ -20,7 +21,7 @@ export function Popover({ children, ...rest }: OverlayProps): ReactElement {
     // oxlint-disable-next-line jsx-a11y/aria-proptypes -- It clears the trigger's label, because only the dialog has a role to name.
     <Overlay {...rest} aria-labelledby="">
       <Dialog className="ui-dialog" aria-label={rest.title}>
-        {children}
+        <PopupContent>{children}</PopupContent>
       </Dialog>
     </Overlay>
   );

@@ -1,4 +1,5 @@
 /** Holds the files that the user has opened, and has a worker read them. */
+import { chooseFiles } from '../../browser/choose-files.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { showPage } from '../../run/navigate.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
@@ -74,16 +75,9 @@ export async function openSampleLogs(): Promise<void> {
 
 /** Opens the browser's dialog for files, or for a directory with its contents. */
 export function pickFiles(isDirectory: boolean): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.multiple = true;
-  input.webkitdirectory = isDirectory;
-  input.addEventListener('change', () => {
-    const files = [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
-    if (files.length > 0) void addFiles(files);
+  chooseFiles({ multiple: true, webkitdirectory: isDirectory }, (files) => {
+    void addFiles(files.map((file) => ({ path: file.webkitRelativePath || file.name, file })));
   });
-
-  input.click();
 }
 
 /** Reads all dropped files and directories. */

@@ -8,6 +8,7 @@ import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } fr
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { dismiss } from '../../run/notify.ts';
 import { loadProgram } from '../../store/saved-program.ts';
 import { saveSetting } from '../../store/saved-settings.ts';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -31,11 +32,13 @@ import { GradeReport } from './GradeReport.tsx';
 import { Handout } from './Handout.tsx';
 import { LabProgress } from './LabProgress.tsx';
 import { nameScenario } from './test-names.ts';
+import { pickProgram } from './open-program.ts';
 import { mountProgramEditor, programOf } from './program.ts';
 
 export function LabWorkspace({ lab }: { readonly lab: LoadedLab }): ReactElement {
   useEffect(() => saveSetting('lab', lab.name), [lab]);
   useEffect(() => enterLab(lab), [lab]);
+  useEffect(() => () => dismiss('file'), [lab]);
 
   const handout = `${adaptHandout(lab, submissionFileName(lab))}\n${lab.files['protocol.md'] ?? ''}`
     .replace(/^# .*\s+/, '')
@@ -43,7 +46,9 @@ export function LabWorkspace({ lab }: { readonly lab: LoadedLab }): ReactElement
   return (
     <div className="labs-columns">
       <div>
-        <p className="muted">{lab.about || labTaskText(lab.id)}</p>
+        <p className="muted">
+          {lab.about || labTaskText(lab.id)} {LABS_TEXT.handIn(submissionFileName(lab))}
+        </p>
         <GivenFiles lab={lab} />
         <Handout text={handout} hints={lab.hints} />
       </div>
@@ -91,6 +96,7 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
         <Button onPress={() => toggleReset(programOf(lab))}>
           {canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}
         </Button>
+        <Button onPress={() => pickProgram(lab)}>{LABS_TEXT.open}</Button>
         <Button
           onPress={() =>
             downloadBlob(new Blob([loadProgram(programOf(lab))], { type: 'text/plain' }), submissionFileName(lab))

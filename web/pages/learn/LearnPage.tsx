@@ -14,6 +14,7 @@ import { FinishCard, resumeAddress, StopCard } from './Cards.tsx';
 import { ProgressBar } from './lesson/ProgressBar.tsx';
 import { CourseOpening } from './Opening.tsx';
 import { OwnLessons } from './OwnLessons.tsx';
+import { WorkFileButtons } from './WorkFileButtons.tsx';
 import './learn.css';
 
 export function LearnPage(): ReactElement {
@@ -99,6 +100,7 @@ function ProgressSummary({
       <a className="btn big primary" href={resume.address}>
         {resume.label} <Icon name="arrow" />
       </a>
+      <WorkFileButtons />
     </div>
   );
 }

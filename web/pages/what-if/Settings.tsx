@@ -4,14 +4,14 @@ import { DialogTrigger, MenuTrigger } from 'react-aria-components';
 import { listFixedValues, readScript, varyValue, withSeeds } from '../../../src/experiment/edit.ts';
 import { countRuns } from '../../../src/experiment/experiment.ts';
 import type { Summary } from '../../../src/experiment/summary.ts';
-import { withValues, type Variable } from '../../../src/scenario/variables.ts';
+import { readScenarioYaml, withValues, type Variable } from '../../../src/scenario/variables.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Chip } from '../../browser/ui/Chip.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { EXPERIMENT_TEXT as TEXT } from '../../text/what-if.ts';
-import { changeExperiment, resumeExperiment, stopExperiment, useExperiment } from './run-experiment.ts';
+import { editExperiment, resumeExperiment, stopExperiment, useExperiment } from './run-experiment.ts';
 
 interface Props {
   readonly text: string;
@@ -20,6 +20,8 @@ interface Props {
   readonly onEdit: () => void;
 }
 
+type ValuesChange = (values: readonly string[]) => readonly string[];
+
 const SEED_COUNTS = [1, 5, 20, 100];
 
 export function Settings({ text, summary, error, onEdit }: Props): ReactElement {
@@ -27,16 +29,12 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
   const fixedValues = useMemo(() => listFixedValues(text), [text]);
   const script = useMemo(() => readScript(text), [text]);
   const first = /^\d+$/.test(seeds[0] ?? '') ? Number(seeds[0]) : 1;
-  const setValues = (name: string, values: readonly string[]): void => {
-    const changed = variables.map((each) => (each.name === name ? { name, values } : each));
-    void changeExperiment(withValues(text, changed));
-  };
 
   return (
     <section className="experiment-card experiment-settings" aria-label={TEXT.settings}>
       <div>
         {variables.map((variable) => (
-          <Values key={variable.name} variable={variable} onChange={(values) => setValues(variable.name, values)} />
+          <Values key={variable.name} variable={variable} onChange={(change) => changeValues(variable.name, change)} />
         ))}
         {error !== null && (
           <p className="error experiment-error" role="alert">
@@ -53,7 +51,7 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
                 key={each.offset}
                 label={`${each.key}: ${each.value}`}
                 hint={TEXT.line(each.line)}
-                onAction={() => void changeExperiment(varyValue(text, each))}
+                onAction={() => varyFixedValue(each)}
               />
             ))}
             <MenuItem icon="code" label={TEXT.somethingElse} onAction={onEdit} />
@@ -69,7 +67,7 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
             .toSorted((a, b) => a - b)
             .map((id) => ({ id, label: id }))}
           value={seeds.length}
-          onChange={(count) => void changeExperiment(withSeeds(text, { first, last: first + count - 1 }))}
+          onChange={(count) => editExperiment((latest) => withSeeds(latest, { first, last: first + count - 1 }))}
         />
       </div>
       {script !== '' && (
@@ -83,12 +81,29 @@ export function Settings({ text, summary, error, onEdit }: Props): ReactElement 
   );
 }
 
+function changeValues(name: string, change: ValuesChange): void {
+  editExperiment((text) => {
+    const { variables } = readScenarioYaml(text, 'scenario');
+    const changed = variables.map((each) => (each.name === name ? { name, values: change(each.values) } : each));
+    return withValues(text, changed);
+  });
+}
+
+function varyFixedValue({ key, value, line }: ReturnType<typeof listFixedValues>[number]): void {
+  editExperiment((text) => {
+    // An earlier change may have moved it within the text.
+    const same = listFixedValues(text).filter((each) => each.key === key && each.value === value);
+    const found = same.find((each) => each.line >= line) ?? same.at(-1);
+    return found === undefined ? text : varyValue(text, found);
+  });
+}
+
 function Values({
   variable,
   onChange,
 }: {
   readonly variable: Variable;
-  readonly onChange: (values: readonly string[]) => void;
+  readonly onChange: (change: ValuesChange) => void;
 }): ReactElement {
   const { name, values } = variable;
   const [typed, setTyped] = useState<string | null>(null);
@@ -96,7 +111,7 @@ function Values({
   const remove = (value: string): void => {
     // The chip is about to disappear, and would take the focus with it.
     addButton.current?.focus();
-    onChange(values.filter((each) => each !== value));
+    onChange((latest) => (latest.length > 1 ? latest.filter((each) => each !== value) : latest));
   };
 
   return (
@@ -120,7 +135,7 @@ function Values({
               onSubmit={(event) => {
                 event.preventDefault();
                 const value = typed?.trim() ?? '';
-                if (value !== '' && !values.includes(value)) onChange([...values, value]);
+                if (value !== '') onChange((latest) => [...new Set([...latest, value])]);
                 setTyped(null);
               }}
             >

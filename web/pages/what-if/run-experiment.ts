@@ -54,11 +54,14 @@ let workers: readonly JobClient[] = [];
 let checker: JobClient | null = null;
 /** Counts the requests for an experiment, so that a slow one can't replace a later one. */
 let requests = 0;
+/** The text of the latest change while it's being checked. */
+let pendingText: string | null = null;
 let redrawTimer = 0;
 
 /** Opens and runs the experiment that a page's address names. Without an id, it offers an example to edit. */
 export async function loadExperiment(id: string): Promise<void> {
   const request = ++requests;
+  pendingText = null;
   if (id === store.get().id) return;
 
   stopExperiment();
@@ -78,8 +81,12 @@ export async function loadExperiment(id: string): Promise<void> {
 export async function changeExperiment(text: string): Promise<boolean> {
   const request = ++requests;
   const { navigations } = getState();
+  pendingText = text;
   const [checked, id] = await Promise.all([check(text), experimentIdOf(text)]);
-  if (request !== requests || navigations !== getState().navigations) return false;
+  if (request !== requests) return false;
+
+  pendingText = null;
+  if (navigations !== getState().navigations) return false;
 
   if (typeof checked === 'string') {
     store.set({ error: checked });
@@ -89,6 +96,11 @@ export async function changeExperiment(text: string): Promise<boolean> {
   begin(id, text, checked);
   showPage('experiment', id);
   return true;
+}
+
+/** Applies a control's change after the earlier ones, even if the page doesn't show those yet. */
+export function editExperiment(edit: (text: string) => string): void {
+  void changeExperiment(edit(pendingText ?? store.get().text));
 }
 
 /** Resolves to the experiment, or to its error. A check that's overtaken by another never settles. */

@@ -196,13 +196,17 @@ async function recallHistory(node: number, step: number): Promise<void> {
 }
 
 /** Sends what the prompt holds, as Enter does. */
-export async function submitPrompt(client: string): Promise<void> {
-  const before = getState();
+async function submitPrompt(client: string): Promise<void> {
   const text = promptStore.get().text.trim();
   // A lesson has its own way forward.
-  if (text === '') return before.lessonProgress === null ? stepNarration(1) : undefined;
+  if (text === '') return getState().lessonProgress === null ? stepNarration(1) : undefined;
 
   writeCommand('');
+  await submitCommand(client, text);
+}
+
+export async function submitCommand(client: string, text: string): Promise<void> {
+  const before = getState();
   if (await sendCommands(client, text)) listenForReply(client, before);
 }
 

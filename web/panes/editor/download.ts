@@ -1,4 +1,5 @@
 /** Saves files from the page as downloads. Nothing is sent over the network. */
+import { readHeaderField } from '../../../src/scenario/header.ts';
 import { SESSION_FILE } from '../../protocol/export-files.ts';
 import { sendQuery } from '../../run/connection.ts';
 import { getState } from '../../store/store.ts';
@@ -7,7 +8,7 @@ import { getState } from '../../store/store.ts';
 export function scenarioFileName(ending: string, name = getState().run?.name ?? ''): string {
   const plain = name
     .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-')
+    .replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, '-')
     .replaceAll(/^-|-$/g, '');
   return `${plain === '' ? 'scenario' : plain.slice(0, 60)}${ending}`;
 }
@@ -18,14 +19,16 @@ export async function downloadSession(): Promise<void> {
   if (text !== undefined) downloadBlob(new Blob([text], { type: 'application/x-ndjson' }), scenarioFileName('.ndjson'));
 }
 
-/** Downloads the scenario with the seed that was run. */
+/** Downloads the text under its own name, with the seed that Run would use. */
 export async function downloadScenario(text: string): Promise<void> {
-  const seed = getState().run?.seed;
-  const { withSeed } = await import('../../../src/scenario/edit-entry.ts');
-  downloadBlob(
-    new Blob([seed === undefined ? text : withSeed(text, seed)], { type: 'application/yaml' }),
-    scenarioFileName('.yaml'),
-  );
+  const [{ withSeed }, { seedForEditedText }] = await Promise.all([
+    import('../../../src/scenario/edit-entry.ts'),
+    import('./worker-requests.ts'),
+  ]);
+
+  const seed = seedForEditedText(text);
+  const file = scenarioFileName('.yaml', readHeaderField(text, 'name') || undefined);
+  downloadBlob(new Blob([seed === null ? text : withSeed(text, seed)], { type: 'application/yaml' }), file);
 }
 
 export function downloadBlob(blob: Blob, name: string): void {

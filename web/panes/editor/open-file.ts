@@ -1,7 +1,8 @@
-/** Opens scenarios, experiments, recorded sessions, and lab traces from local files. */
+/** Opens scenarios, experiments, recorded sessions, lab traces, and saved work from local files. */
 import { isTraceFile, TRACE_BYTES_MAX } from '../../../src/lab/trace/format.ts';
 import { isRecordingFile } from '../../../src/scenario/recording-format.ts';
 import { decodeTextFile } from '../../../src/scenario/share/decode-text.ts';
+import { chooseFiles } from '../../browser/choose-files.ts';
 import { readFileStart } from '../../browser/file-start.ts';
 import { openExperiment, runsAsExperiment } from '../../run/open-experiment.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
@@ -10,6 +11,7 @@ import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { normalizeSource, SCRIPT_FILE } from '../../../src/programs/files.ts';
 import { closeEditor } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
+import { isWorkFile } from '../../store/work-file-format.ts';
 
 const BYTES_MAX = 1_000_000;
 /**
@@ -18,29 +20,28 @@ const BYTES_MAX = 1_000_000;
  */
 const SESSION_BYTES_MAX = 4_000_000;
 
+/** Several times what a browser can store, because the file is indented and UTF-8. */
+const WORK_BYTES_MAX = 30_000_000;
+
 /** Opens the browser's file dialog. */
 export function pickFile(): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.multiple = true;
-  input.accept =
+  const accept =
     '.yaml,.yml,.js,.mjs,.ts,.mts,.ndjson,.json,application/yaml,text/yaml,text/plain,application/x-ndjson';
-  input.addEventListener('change', () => void openFiles(input.files));
-  input.click();
+  chooseFiles({ accept, multiple: true }, (files) => void openFiles(files));
 }
 
-export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
-  const scripts = Array.from(files ?? []).filter(({ name }) => SCRIPT_FILE.test(name));
-  const [file, another] = Array.from(files ?? []).filter((each) => !scripts.includes(each));
+export async function openFiles(files: readonly File[]): Promise<void> {
+  const scripts = files.filter(({ name }) => SCRIPT_FILE.test(name));
+  const [file, another] = files.filter((each) => !scripts.includes(each));
   if (file === undefined) return scripts.length === 0 ? undefined : reportFileError(FILE_ERROR_TEXT.onlyPrograms);
   if (another !== undefined) return reportFileError(FILE_ERROR_TEXT.several);
 
   const beginning = await readFileStart(file, 64);
+  if (isWorkFile(file.name, beginning)) return openWorkFile(file);
+
   const isTrace = isTraceFile(file.name, beginning);
   const max = isTrace ? TRACE_BYTES_MAX : isRecordingFile(beginning) ? SESSION_BYTES_MAX : BYTES_MAX;
-  if (file.size > max) return reportFileError(FILE_ERROR_TEXT.tooBig(file.name, file.size, max));
-
-  const written = await readFileText(file);
+  const written = await readFileText(file, max);
   const text = written === null || isTrace ? written : await addPrograms(written, file.name, scripts);
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
@@ -60,6 +61,11 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   if (outcome === 'open' && scripts.length > 0 && EMBEDDED === null) closeEditor();
 }
 
+async function openWorkFile(file: File): Promise<void> {
+  const text = await readFileText(file, WORK_BYTES_MAX);
+  if (text !== null) (await import('./carry-work.ts')).openWork(text, file.name);
+}
+
 /**
  * Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an
  * error.
@@ -67,8 +73,7 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
 async function addPrograms(text: string, name: string, scripts: readonly File[]): Promise<string | null> {
   const sources = new Map<string, string>();
   for (const script of scripts) {
-    if (script.size > BYTES_MAX) reportFileError(FILE_ERROR_TEXT.tooBig(script.name, script.size, BYTES_MAX));
-    const source = script.size > BYTES_MAX ? null : await readFileText(script);
+    const source = await readFileText(script);
     if (source === null) return null;
     sources.set(script.name, normalizeSource(source));
   }
@@ -81,8 +86,13 @@ async function addPrograms(text: string, name: string, scripts: readonly File[])
   }
 }
 
-/** Start of the file; '' if it cannot be read. The error is then reported when the whole file is read. */
-async function readFileText(file: File): Promise<string | null> {
+/** Resolves to null after reporting an error. */
+export async function readFileText(file: File, bytesMax = BYTES_MAX): Promise<string | null> {
+  if (file.size > bytesMax) {
+    reportFileError(FILE_ERROR_TEXT.tooBig(file.name, file.size, bytesMax));
+    return null;
+  }
+
   let bytes: ArrayBuffer;
   try {
     bytes = await file.arrayBuffer();
@@ -96,6 +106,6 @@ async function readFileText(file: File): Promise<string | null> {
   return text;
 }
 
-function reportFileError(text: string): void {
+export function reportFileError(text: string): void {
   notify({ id: 'file', of: 'opening', kind: 'warning', title: FILE_ERROR_TEXT.title, text, offers: [] });
 }

@@ -1,5 +1,7 @@
 /** The Ensemble pane: the stage, and below it the active faults. */
-import { lazy, Suspense, useRef, type ReactElement } from 'react';
+import { lazy, useRef, type ReactElement } from 'react';
+import { LazyPopup } from '../../run/LazyPopup.tsx';
+import { showPopup } from '../../run/navigate.ts';
 import { flushSync } from 'react-dom';
 import { Button } from '../../browser/ui/Button.tsx';
 import { PaneControls, PaneNote } from '../../browser/ui/Pane.tsx';
@@ -51,7 +53,11 @@ export function EnsemblePane(): ReactElement {
         {!hasHeader && <p className="ensemble-quorum">{note}</p>}
         {!hasHeader && <SceneToggle isCompact={!hasPrograms} />}
       </div>
-      <Suspense fallback={null}>{isNetworkOpen && <NetworkPopover triggerRef={besideNetwork} />}</Suspense>
+      {isNetworkOpen && (
+        <LazyPopup onClose={() => showPopup(null)}>
+          <NetworkPopover triggerRef={besideNetwork} />
+        </LazyPopup>
+      )}
     </div>
   );
 }

@@ -12,12 +12,13 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Chip } from '../../browser/ui/Chip.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { useFittingLevel } from '../../browser/use-fitting-level.ts';
+import { isChaosOn } from '../../store/state.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { FAULT_BAR_TEXT } from '../../text/ensemble.ts';
 import { CHAOS_TEXT } from '../../text/network.ts';
 import { chipRepairLabel, REPAIR_VERBS } from '../../text/repairs.ts';
 import { SITE_TEXT } from '../../text/sites.ts';
-import { isChaosOn, performEnsembleActions, setChaosEnabled } from './actions.ts';
+import { performEnsembleActions, setChaosEnabled } from './actions.ts';
 import { isSiteLost } from './lookups.ts';
 import { leaderMenuItems } from './menus.ts';
 

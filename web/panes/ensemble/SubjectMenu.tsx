@@ -1,14 +1,6 @@
 /** The menu of a server, client, group, site, or message, or the settings of a link, beside any element. */
-import {
-  Fragment,
-  lazy,
-  Suspense,
-  useEffect,
-  useState,
-  type ReactElement,
-  type ReactNode,
-  type RefObject,
-} from 'react';
+import { Fragment, lazy, useEffect, useState, type ReactElement, type ReactNode, type RefObject } from 'react';
+import { LazyPopup } from '../../run/LazyPopup.tsx';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import { useStillAnchor } from '../../browser/ui/use-still-anchor.ts';
@@ -83,9 +75,9 @@ export function EnsembleContextMenu({
 
   if ('a' in subject && (content === null || subject !== first)) {
     return (
-      <Suspense fallback={null}>
+      <LazyPopup onClose={onClose}>
         <LinkPopover a={subject.a} b={subject.b} triggerRef={triggerRef} onClose={onClose} />
-      </Suspense>
+      </LazyPopup>
     );
   }
 

@@ -1,6 +1,5 @@
 /** Carries out what the user picks in the Ensemble pane. */
 import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
-import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
 import { loadOtherRunAtPlace } from '../../run/keep-place.ts';
 import { loadOtherRun } from '../../run/load-run.ts';
@@ -12,7 +11,7 @@ import { pause, halt, move, send } from '../../run/controller.ts';
 import { showPopup, showPrompt } from '../../run/navigate.ts';
 import { notify } from '../../run/notify.ts';
 import { openRun } from '../../run/open-run.ts';
-import type { State, MenuTarget } from '../../store/state.ts';
+import { isChaosOn, type MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
 import {
@@ -181,12 +180,6 @@ export function openMenu(subject: MenuTarget): void {
   showPopup(null);
   update((draft) => void (draft.menu = subject));
 }
-
-function chaosOf({ branches: { active, branches } }: State): ChaosSettings | null {
-  return branches[active]?.chaos ?? null;
-}
-
-export const isChaosOn = (state: State): boolean => chaosOf(state) !== null;
 
 export const setChaosEnabled = (isOn: boolean): Promise<void> => enqueue((turn) => switchChaos(turn, isOn));
 

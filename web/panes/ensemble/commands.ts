@@ -5,12 +5,12 @@ import { pause } from '../../run/controller.ts';
 import { showPane, showPopup } from '../../run/navigate.ts';
 import { openExperiment } from '../../run/open-experiment.ts';
 import { showsRun } from '../../store/route.ts';
-import type { State } from '../../store/state.ts';
+import { isChaosOn, type State } from '../../store/state.ts';
 import { getState } from '../../store/store.ts';
 import { COMMON_ACTIONS, paletteCommandLabel, linkBetweenItemText } from '../../text/menus.ts';
 import { TRAFFIC_TEXT } from '../../text/traffic.ts';
 import { canCarryRunOn } from '../result/actions.ts';
-import { addClient, clearFaults, isChaosOn, openMenu, performEnsembleActions, setChaosEnabled } from './actions.ts';
+import { addClient, clearFaults, openMenu, performEnsembleActions, setChaosEnabled } from './actions.ts';
 import { clientMenu, leaderMenuItems, serverMenu, type ActionMenuItem } from './menus.ts';
 import { siteMenu } from './site-menu.ts';
 

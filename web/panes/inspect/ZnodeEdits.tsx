@@ -8,7 +8,7 @@ import { getState, useStore } from '../../store/store.ts';
 import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';
 import type { EditCommand, ZnodeEdit } from '../../worker/znode.ts';
 import { writeCommand } from '../console/commands.ts';
-import { ConsolePrompt, submitPrompt } from '../console/Prompt.tsx';
+import { ConsolePrompt, submitCommand } from '../console/Prompt.tsx';
 
 export interface StartedEdit extends EditCommand {
   readonly event: number;
@@ -35,8 +35,9 @@ export function EditButtons({ path, state, onStart }: Props): ReactElement {
     onStart({ ...command, event: getState().cursor.event, isSent });
     if (command.text === null) return;
 
-    writeCommand(command.text);
-    if (isSent) await submitPrompt(client);
+    // The prompt may hold a command that the user is still typing.
+    if (isSent) await submitCommand(client, command.text);
+    else writeCommand(command.text);
   };
 
   // An ephemeral znode can't have children.

@@ -21,7 +21,7 @@ import { WORKBENCH_TEXT } from '../../text/page.ts';
 import { PANE_COMPONENTS } from '../catalog.ts';
 import { ResultAnnouncement, Results } from '../../panes/result/LazyResults.tsx';
 import { SplitLayout } from '../../panes/SplitLayout.tsx';
-import { ErrorBoundary } from '../ErrorBoundary.tsx';
+import { ErrorBoundary } from '../../browser/ui/ErrorBoundary.tsx';
 import type { State } from '../../store/state.ts';
 
 export function Workbench(): ReactElement | null {

@@ -2,7 +2,7 @@
 import { lazy, Suspense, type ReactElement } from 'react';
 import { LessonPage } from '../../pages/learn/LessonPage.tsx';
 import { PANE_COMPONENTS } from '../catalog.ts';
-import { ErrorBoundary } from '../ErrorBoundary.tsx';
+import { ErrorBoundary } from '../../browser/ui/ErrorBoundary.tsx';
 import type { PaneName } from '../../store/panes.ts';
 import { useStore } from '../../store/store.ts';
 

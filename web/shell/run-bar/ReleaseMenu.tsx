@@ -1,9 +1,10 @@
 /** Chooses the ZooKeeper release whose bugs the run has. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { RUN_BAR_TEXT, releaseName } from '../../text/run-bar.ts';
+import { LazyPopup } from '../../run/LazyPopup.tsx';
 import { usePopup } from '../../run/use-popup.ts';
 
 // Loaded lazily, because the list needs the whole bug catalog.
@@ -18,7 +19,11 @@ export function ReleaseMenu({ run }: { readonly run: RunInfo }): ReactElement | 
       <Button variant="plain" hasMenu>
         <span className="muted">{RUN_BAR_TEXT.release}</span> {releaseName(run.preset)}
       </Button>
-      <Suspense fallback={null}>{popup.isOpen && <Releases current={run.preset} />}</Suspense>
+      {popup.isOpen && (
+        <LazyPopup onClose={() => popup.onOpenChange(false)}>
+          <Releases current={run.preset} />
+        </LazyPopup>
+      )}
     </MenuTrigger>
   );
 }

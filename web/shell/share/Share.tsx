@@ -8,6 +8,7 @@ import { linkCommand, SHARE_TEXT } from '../../text/share.ts';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
 import { PANE_NAMES, PANES, type PaneName } from '../../store/panes.ts';
 import { ExportOptions, PaneImage } from './Exports.tsx';
+import { isChaosOn } from '../../store/state.ts';
 import { saveAsTest } from '../../panes/result/actions.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
@@ -18,6 +19,7 @@ const EMBEDDABLE_PANES = PANE_NAMES.filter((pane) => pane !== 'code');
 export function ShareOptions(): ReactElement {
   const content = useRef<HTMLDivElement>(null);
   const isScenario = useStore(({ run }) => run?.recorded === null);
+  const hasChaos = useStore(isChaosOn);
   const [address, setAddress] = useState('');
   useEffect(() => void currentUrl().then(setAddress), []);
 
@@ -35,6 +37,7 @@ export function ShareOptions(): ReactElement {
         text={address}
         hint={`${SHARE_TEXT.linkHint} ${SHARE_TEXT.receiver(address)} ${SHARE_TEXT.length(address.length)}`.trim()}
       />
+      {hasChaos && <p>{SHARE_TEXT.chaos}</p>}
       {isScenario && (
         <section>
           <h2>{SHARE_TEXT.test}</h2>

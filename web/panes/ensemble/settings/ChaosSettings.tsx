@@ -3,9 +3,10 @@ import type { ReactElement } from 'react';
 import type { ChaosKind, ChaosSettings as Settings } from '../../../../src/actions/chaos-faults.ts';
 import { Slider } from '../../../browser/ui/Slider.tsx';
 import { Switch } from '../../../browser/ui/Switch.tsx';
+import { isChaosOn } from '../../../store/state.ts';
 import { update, useStore } from '../../../store/store.ts';
 import { CHAOS_TEXT, CHAOS_KIND_NAMES } from '../../../text/network.ts';
-import { isChaosOn, setChaosEnabled } from '../actions.ts';
+import { setChaosEnabled } from '../actions.ts';
 
 const CHAOS_KINDS: readonly ChaosKind[] = ['crash', 'partition', 'power', 'loss', 'pause', 'disk'];
 const INTERVALS_SECONDS = [1, 2, 3, 5, 10, 15, 20, 30, 60];

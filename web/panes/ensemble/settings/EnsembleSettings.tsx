@@ -6,12 +6,13 @@ import { Popover } from '../../../browser/ui/Popover.tsx';
 import { Switch } from '../../../browser/ui/Switch.tsx';
 import { showPane, showPopup } from '../../../run/navigate.ts';
 import { usePopup } from '../../../run/use-popup.ts';
+import { isChaosOn } from '../../../store/state.ts';
 import { getState, useStore } from '../../../store/store.ts';
 import { isPaneVisible } from '../../../store/visible-panes.ts';
 import { ensembleSizeLabel } from '../../../text/ensemble.ts';
 import { CHAOS_TEXT, ENSEMBLE_SIZE_TEXT, NETWORK_TEXT } from '../../../text/network.ts';
 import { TRAFFIC_TEXT, trafficLabel } from '../../../text/traffic.ts';
-import { isChaosOn, setChaosEnabled } from '../actions.ts';
+import { setChaosEnabled } from '../actions.ts';
 import { isSending } from '../traffic.ts';
 import '../ensemble.css';
 

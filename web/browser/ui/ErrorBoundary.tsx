@@ -1,10 +1,12 @@
 /** Shows an error in place of a part that fails to render. The address stays, so that a reload returns to the run. */
 import { Component, type ReactNode } from 'react';
-import { RENDER_FAILURE_TEXT } from '../text/page.ts';
+import { RENDER_FAILURE_TEXT } from '../../text/page.ts';
 
 interface Props {
   /** What the part shows. When it changes, a part that failed gets another try. */
   readonly subject?: unknown;
+  /** Takes the place of the usual message. */
+  readonly fallback?: ReactNode;
   readonly children: ReactNode;
 }
 
@@ -27,6 +29,8 @@ export class ErrorBoundary extends Component<Props, State> {
   override render(): ReactNode {
     const { error } = this.state;
     if (error === null) return this.props.children;
+    if (this.props.fallback !== undefined) return this.props.fallback;
+
     return (
       <div className="failure" role="alert">
         <h2>{RENDER_FAILURE_TEXT.title}</h2>

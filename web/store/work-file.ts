@@ -1,0 +1,151 @@
+/** One file with everything that a student would miss in another browser: progress, lab code, and drafts. */
+import { z } from 'zod';
+import { listBestScores, readBestScore, saveScore } from './lab-scores.ts';
+import { requestPersistentStorage } from './persistent-storage.ts';
+import { addToSetting, readSetting, readSettingList, saveSetting } from './saved-settings.ts';
+import { listAllWork, listWork, makeWorkId, readWork, saveWork, UNDATED, workStore } from './saved-work.ts';
+import {
+  listSolvedChallenges,
+  readBookmark,
+  readReachedSteps,
+  saveBookmark,
+  saveChallenge,
+  saveReachedStep,
+} from './stored-steps.ts';
+import { WORK_FILE_FORMAT } from './work-file-format.ts';
+
+const FORMAT_VERSION = 1;
+/** The last moment that a Date can hold. */
+const TIME_MAX = 8.64e15;
+
+/** The browser stores IDs in lists that spaces and # separate. */
+const id = z.string().regex(/^[^\s#]+$/);
+const step = z.int().min(1);
+const place = z.object({ id, step, steps: step });
+
+const workFileSchema = z.object({
+  format: z.literal(WORK_FILE_FORMAT),
+  formatVersion: z.literal(FORMAT_VERSION),
+  hasWarmedUp: z.boolean(),
+  finishedLessons: z.array(id),
+  bookmark: place.nullable(),
+  reachedSteps: z.array(place),
+  solvedChallenges: z.array(z.object({ id, step })),
+  scores: z.array(
+    z.object({ lab: z.string(), points: z.number().positive(), of: z.number().positive(), source: z.string() }),
+  ),
+  entries: z.array(
+    z.object({
+      id,
+      text: z.string(),
+      editedAt: z.number().min(-TIME_MAX).max(TIME_MAX),
+      program: z.string().optional(),
+      isGiven: z.literal(true).optional(),
+    }),
+  ),
+});
+
+export type WorkFile = z.output<typeof workFileSchema>;
+
+export type ParsedWorkFile =
+  | { readonly work: WorkFile }
+  | { readonly problem: 'not-json' | 'newer' }
+  | { readonly problem: 'damaged'; readonly field: string };
+
+/** What a file had that this browser lacked. */
+export interface AddedWork {
+  readonly lessons: number;
+  readonly scores: number;
+  readonly programs: number;
+  readonly drafts: number;
+}
+
+export function formatWorkFile(): string {
+  const isPlace = (each: unknown): boolean => place.safeParse(each).success;
+  const bookmark = readBookmark();
+  const work: WorkFile = {
+    format: WORK_FILE_FORMAT,
+    formatVersion: FORMAT_VERSION,
+    hasWarmedUp: readSetting('warm-up') !== null,
+    finishedLessons: readSettingList('lessons'),
+    bookmark: isPlace(bookmark) ? bookmark : null,
+    reachedSteps: readReachedSteps().filter(isPlace),
+    solvedChallenges: listSolvedChallenges().filter((each) => step.safeParse(each.step).success),
+    scores: listBestScores(),
+    entries: listAllWork().map(({ problem: _, editedAt, ...entry }) => ({ ...entry, editedAt: editedAt ?? UNDATED })),
+  };
+  return `${JSON.stringify(work, null, 2)}\n`;
+}
+
+export function parseWorkFile(text: string): ParsedWorkFile {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return { problem: 'not-json' };
+  }
+
+  if (z.object({ formatVersion: z.number().gt(FORMAT_VERSION) }).safeParse(value).success) return { problem: 'newer' };
+
+  const parsed = workFileSchema.safeParse(value);
+  return parsed.success
+    ? { work: parsed.data }
+    : { problem: 'damaged', field: parsed.error.issues[0]?.path.join('.') ?? '' };
+}
+
+/** Adds the file's work to the browser's. Nothing that's stored is replaced, except a score by a better one. */
+export function mergeWorkFile(work: WorkFile): AddedWork {
+  const lessons = mergeProgress(work);
+  const scores = mergeScores(work);
+  const added = mergeEntries(work);
+
+  requestPersistentStorage();
+  workStore.set({});
+
+  const programs = added.filter(({ program }) => program !== undefined).length;
+  return { lessons, scores, programs, drafts: added.length - programs };
+}
+
+/** Returns the number of newly finished lessons. */
+function mergeProgress({ hasWarmedUp, finishedLessons, bookmark, reachedSteps, solvedChallenges }: WorkFile): number {
+  const before = readSettingList('lessons').length;
+  for (const lesson of finishedLessons) addToSetting('lessons', lesson);
+  for (const reached of reachedSteps) saveReachedStep(reached);
+  for (const solved of solvedChallenges) saveChallenge(solved.id, solved.step);
+  if (hasWarmedUp) saveSetting('warm-up', 'done');
+
+  if (bookmark !== null) {
+    saveReachedStep(bookmark);
+    if (readSetting('bookmark') === null) saveBookmark(bookmark);
+  }
+
+  return readSettingList('lessons').length - before;
+}
+
+function mergeScores({ scores }: WorkFile): number {
+  const better = scores.filter(({ lab, points, of }) => {
+    const best = readBestScore(lab);
+    return points <= of && (best === null || points / of > best.points / best.of);
+  });
+
+  for (const { lab, ...score } of better) saveScore(lab, score);
+  return better.length;
+}
+
+/** Returns the entries that were new. One that was edited in both browsers becomes two, each with its own time. */
+function mergeEntries({ entries }: WorkFile): WorkFile['entries'] {
+  const added: WorkFile['entries'] = [];
+  for (const entry of entries) {
+    const { text, editedAt, program, isGiven } = entry;
+    const same = listWork(program).find((each) => each.text === text);
+    if (same === undefined) {
+      const free = readWork(entry.id) === null ? entry.id : makeWorkId();
+      saveWork({ id: free, text, ...(program !== undefined && { program }), ...(isGiven && { isGiven }) }, editedAt);
+      added.push(entry);
+    } else if (editedAt > (same.editedAt ?? UNDATED)) {
+      // The latest version is the one that opens.
+      saveWork(same, editedAt);
+    }
+  }
+  return added;
+}

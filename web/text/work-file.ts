@@ -1,0 +1,29 @@
+/** Text about the file in which a student takes their work along. */
+import { joinWithAnd, pluralize } from '../../src/base/english.ts';
+
+type Counts = Readonly<Record<'lessons' | 'scores' | 'programs' | 'drafts', number>>;
+type Refusal = { readonly problem: 'not-json' | 'newer' } | { readonly problem: 'damaged'; readonly field: string };
+
+export const WORK_FILE_TEXT = {
+  save: 'Save your work to a file',
+  open: 'Open saved work',
+  opened: 'The file’s work is in this browser',
+  added: ({ lessons, scores, programs, drafts }: Counts): string => {
+    const parts = [
+      ...(lessons === 0 ? [] : [pluralize(lessons, 'finished lesson')]),
+      ...(scores === 0 ? [] : [pluralize(scores, 'best score')]),
+      ...(programs === 0 ? [] : [`${pluralize(programs, 'version')} of your code`]),
+      ...(drafts === 0 ? [] : [pluralize(drafts, 'draft')]),
+    ];
+    if (parts.length === 0) return 'It had no finished lesson, score, code, or draft that wasn’t here already.';
+
+    const versions = programs === 0 ? '' : ' A lab lists its code under Other versions.';
+    return `It added ${joinWithAnd(parts)}, and replaced no code or draft.${versions}`;
+  },
+  refused: (name: string, refusal: Refusal): string => {
+    if (refusal.problem === 'newer') return `${name} is from a newer Zablab. Open it with that version.`;
+
+    const flaw = refusal.problem === 'damaged' ? `has an invalid "${refusal.field}"` : 'is cut off or isn’t JSON';
+    return `${name} ${flaw}, so nothing was added. Save it again in the other browser.`;
+  },
+} as const;
