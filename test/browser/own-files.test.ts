@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('Share says that a link opens without Chaos', { tags: ['full'] }, async () => {
     const page = await bench.open('#s=basics/live-group&seed=1&e=900');
-    await page.locator('label', { has: page.getByRole('switch', { name: 'Chaos' }) }).click();
+    await page.locator('.ensemble-chaos').click();
     await press(page, 'Share');
     await page.getByText(SHARE_TEXT.chaos).waitFor();
   });

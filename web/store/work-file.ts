@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { listBestScores, readBestScore, saveScore } from './lab-scores.ts';
 import { requestPersistentStorage } from './persistent-storage.ts';
 import { addToSetting, readSetting, readSettingList, saveSetting } from './saved-settings.ts';
-import { listAllWork, listWork, makeWorkId, readWork, saveWork, UNDATED, workStore } from './saved-work.ts';
+import { listAllWork, listWork, makeWorkId, readWork, saveWork, UNDATED, workStore, type Work } from './saved-work.ts';
 import {
   listSolvedChallenges,
   readBookmark,
@@ -72,9 +72,14 @@ export function formatWorkFile(): string {
     reachedSteps: readReachedSteps().filter(isPlace),
     solvedChallenges: listSolvedChallenges().filter((each) => step.safeParse(each.step).success),
     scores: listBestScores(),
-    entries: listAllWork().map(({ problem: _, editedAt, ...entry }) => ({ ...entry, editedAt: editedAt ?? UNDATED })),
+    entries: listAllWork().map(toFileEntry),
   };
   return `${JSON.stringify(work, null, 2)}\n`;
+}
+
+function toFileEntry(work: Work): WorkFile['entries'][number] {
+  const { text, editedAt, program, isGiven } = work;
+  return { id: work.id, text, editedAt: editedAt ?? UNDATED, program, isGiven };
 }
 
 export function parseWorkFile(text: string): ParsedWorkFile {

@@ -3,10 +3,11 @@ import { useEffect, type ComponentType, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
-import { liveStore, pause, restoreLiveRun, startOver } from '../../run/lab-trace/live.ts';
+import { hasLiveRun, liveStore, pause, restoreLiveRun, startOver } from '../../run/lab-trace/live.ts';
 import { showPage } from '../../run/navigate.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { Loading } from '../../browser/ui/Loading.tsx';
 import { Pane } from '../../browser/ui/Pane.tsx';
 import { column, row, type PaneLayout, type TabGroup } from '../../store/layout.ts';
 import { useStore } from '../../store/store.ts';
@@ -77,7 +78,8 @@ export function TracePage(): ReactElement {
     return pause;
   }, []);
 
-  if (run === null) return <Welcome />;
+  if (run === null) return hasLiveRun() ? <Loading /> : <Welcome />;
+
   const violated = run.steps.at(-1);
   return (
     <div className="trace-page" key={opened}>

@@ -8,7 +8,6 @@ import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } fr
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
-import { dismiss } from '../../run/notify.ts';
 import { loadProgram } from '../../store/saved-program.ts';
 import { saveSetting } from '../../store/saved-settings.ts';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -38,7 +37,6 @@ import { mountProgramEditor, programOf } from './program.ts';
 export function LabWorkspace({ lab }: { readonly lab: LoadedLab }): ReactElement {
   useEffect(() => saveSetting('lab', lab.name), [lab]);
   useEffect(() => enterLab(lab), [lab]);
-  useEffect(() => () => dismiss('file'), [lab]);
 
   const handout = `${adaptHandout(lab, submissionFileName(lab))}\n${lab.files['protocol.md'] ?? ''}`
     .replace(/^# .*\s+/, '')

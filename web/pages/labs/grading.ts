@@ -24,7 +24,7 @@ import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, type JobClient } from '../../worker/jobs/job-client.ts';
 import { replaceOpenRun, type OpenRunOutcome } from '../../run/open-run.ts';
 import { beginLabRun } from '../../run/lab-run.ts';
-import { notify } from '../../run/notify.ts';
+import { dismiss, notify } from '../../run/notify.ts';
 import { gradeText, LABS_TEXT, reasonSentence, sumMarks } from '../../text/labs.ts';
 import { saveLabVisit } from '../../store/course.ts';
 import { saveScore } from '../../store/lab-scores.ts';
@@ -81,7 +81,11 @@ let worker: JobClient | null = null;
  * closes.
  */
 export function enterLab(lab: LoadedLab): (() => void) | undefined {
-  if (lab !== lastLab) stopGrading();
+  if (lab !== lastLab) {
+    stopGrading();
+    dismiss('file');
+  }
+
   lastLab = lab;
   return isSandboxedLab(lab) ? keepGraderReady(makePracticeTask(lab)) : undefined;
 }
