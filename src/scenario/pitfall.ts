@@ -7,7 +7,8 @@ export function isPitfall(id: string | null): boolean {
   return id?.startsWith('pitfalls/') === true;
 }
 
-/** Returns a pitfall's text as a demonstration. Its steps are the last key, so every other line keeps its number. */
+/** Returns a pitfall's text as a demonstration. Its steps follow its script, so every line there keeps its number. */
 export function withoutSteps(text: string): string {
-  return text.replace(/^beats:.*/ms, '');
+  // A link may have added a timing after the steps.
+  return text.replace(/^beats:.*\n(?:[ #].*\n?|\n)*/m, '');
 }

@@ -39,7 +39,7 @@ const plain: RunLink = {
   hash: '0123456789abcdef',
   marks: [],
   lesson: null,
-  engine: '0.1.0',
+  engine: '0.17.0',
 };
 const clicks = [
   { after: 500, at: 1_500_000, line: '{"kill":"leader"}' },

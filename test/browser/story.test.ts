@@ -324,7 +324,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('?embed=violation shows the numbered steps, at the moment that the link names', { tags: ['full'] }, async () => {
-    const page = await open('?embed=violation#s=bugs/zookeeper-4643&e=880');
+    const page = await open('?embed=violation#s=bugs/zookeeper-4643&timing=simple&e=880');
     await page.locator('.violation-steps').waitFor();
     expect(await eventOf(page)).toBe(880);
   });

@@ -75,7 +75,7 @@ suite('browser', findChromium(), (chromium) => {
       const page = await openWindow('#what-if');
       await dropText(page, EXPERIMENT);
       await finished(page, 4);
-      await page.getByText('Preset fixed with simple timing. To describe real servers').waitFor();
+      await page.getByText('Preset fixed with realistic timing. To describe real servers').waitFor();
       const expected = await runExperiment(EXPERIMENT);
       const csv = await download(page, 'CSV');
       expect(csv).toBe(expected.csv());

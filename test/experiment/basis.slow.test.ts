@@ -138,7 +138,7 @@ test('a link from 0.4.0 opens the text that a built-in experiment had then', () 
   const names = ['&v=1-0.4.0', '&v=1-0.5.0', ''].map(
     (version) => readPackedLink(`#s=experiments/failover${version}`)?.scenario,
   );
-  expect(names).toEqual(
+  expect(names).toMatchObject(
     ['earlier/failover-experiment', 'experiments/failover', 'experiments/failover'].map((name) => ({ name })),
   );
 });

@@ -12,7 +12,11 @@ const EXACT_FIELD =
  * The removals that the changelog's upgrade steps announce. They match nothing after the next release, so delete them
  * then.
  */
-const ANNOUNCED_LOSSES = [/\.(bit|letter|fillsHole)\b/, /^\.scenarios\[\]\.id = "earlier\//, /^\.traceHash = "(88dbc0e86c876a3e|bcd9bc81da9bc077)"$/];
+const ANNOUNCED_LOSSES = [
+  /\.(bit|letter|fillsHole)\b/,
+  /^\.scenarios\[\]\.id = "earlier\//,
+  /^\.traceHash = "(88dbc0e86c876a3e|bcd9bc81da9bc077)"$/,
+];
 
 /** Returns the file with the last release's answers. */
 export function findKeptResultsFile(): string {

@@ -13,7 +13,10 @@ import { advanceSimulation, openSimulation } from '../../src/simulation/simulati
 function runOf(lines: readonly string[], options: RunOptions = {}) {
   const script = ['until: all serving', ...lines].map((line) => `- ${line}\n`).join('');
   return openRun(
-    parseScenario(`name: lossy\ntiming: simple\nensemble: { servers: 3 }\nclients: [alice]\nscript:\n${script}`, 'lossy'),
+    parseScenario(
+      `name: lossy\ntiming: simple\nensemble: { servers: 3 }\nclients: [alice]\nscript:\n${script}`,
+      'lossy',
+    ),
     options,
   );
 }

@@ -142,7 +142,7 @@ test('a recorded session can be rerun with other bugs and has a readable descrip
     version: '0.1.0',
     connections: 5,
     inputs: 34,
-    scenario: 'name: three servers\n',
+    scenario: 'name: three servers\ntiming: simple\n',
   });
 
   runAgain(session, { seed: '2', overrides: { preset: '3.8.0' } }, () => undefined);

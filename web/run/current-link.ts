@@ -1,7 +1,7 @@
 /** Describes the shown run as a link. */
+import { topLevelKeys } from '../../src/scenario/header.ts';
 import type { RunLink, LinkOverrides } from '../../src/scenario/link.ts';
 import { isPitfall } from '../../src/scenario/pitfall.ts';
-import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import type { Overrides } from '../protocol/protocol.ts';
 import { isRunPlaying } from '../store/playback.ts';
 import { clickOrigins, type State } from '../store/state.ts';
@@ -42,8 +42,9 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
 
 /** A run that came from an earlier version's link keeps its timing when it's shared again. */
 function nameScenario(name: string, text: string): RunLink['scenario'] {
-  const own = findScenario(name)?.text ?? text;
-  return text !== own && text === withSimpleTiming(own) ? { name, hasSimpleTiming: true } : { name };
+  const namesTiming = (each: string): boolean => topLevelKeys(each).includes('timing');
+  const isAdded = namesTiming(text) && !namesTiming(findScenario(name)?.text ?? text);
+  return isAdded ? { name, hasSimpleTiming: true } : { name };
 }
 
 /**

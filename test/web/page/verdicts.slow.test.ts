@@ -90,6 +90,14 @@ test("a pitfall opens in its steps, and is a demonstration in the workbench or a
   expect(formOf(linked)).toEqual(formOf(page));
 });
 
+test("an earlier version's link to a pitfall keeps simple timing, and so does the page's new address", async () => {
+  const page = await openPage('#v=1-0.16.0&s=pitfalls/no-watch-after-nonode&e=300');
+
+  expect(page.getState().scenario.text).toMatch(/^timing: simple$/m);
+  expect(page.getState().scenario.text).not.toMatch(/^beats:/m);
+  expect(page.location.hash).toMatch(/&s=pitfalls\/no-watch-after-nonode&.*&timing=simple&/);
+});
+
 test("an earlier run's fix isn't mistaken for this run's", async () => {
   const page = await openPage(BUG);
   page.setBugsEnabled(false);
