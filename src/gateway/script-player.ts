@@ -56,7 +56,7 @@ export async function playScript(
       for (const text of [line.value].flat()) {
         const condition = parseCondition(text);
         assert(condition !== null, 'conditions are checked');
-        const scope = { ...live.scopeFor(condition), ...(line.verb === 'check' && { staleBeliefs: [] }) };
+        const scope = live.scopeFor(line.verb, condition);
         const instead = await waitForCondition(gateway, condition, scope, { withinMs, signal });
         live.bindCondition(line, condition);
         if (instead === null) say(text);

@@ -98,11 +98,12 @@ export class LiveScript implements ConditionScope {
   }
 
   /** Returns the scope of a wait or a check that begins now. */
-  scopeFor(condition: Condition): WaitScope {
+  scopeFor(verb: 'until' | 'check', condition: Condition): WaitScope {
     if (affirmed(condition).is === 'new-leader') this.oldEpoch = this.#epochToExceed();
 
     const { bindings, oldEpoch } = this;
-    return { bindings, oldEpoch, staleBeliefs: listStaleBeliefs(this.#ensemble, condition, bindings) };
+    const staleBeliefs = verb === 'check' ? [] : listStaleBeliefs(this.#ensemble, condition, bindings);
+    return { bindings, oldEpoch, staleBeliefs };
   }
 
   /** Gives the name in the line's `as` to the servers that its condition is about. */

@@ -86,7 +86,7 @@ test.for(everyNth(CONDITIONS, 3, 1))('every wait for "%s" ends at the same time'
 
   const control = stopOfWatcher(scenario, (sim) => {
     const parsed = parseCondition(condition)!;
-    const scope = new LiveScript({ ensemble: () => sim.ensemble, act: () => [] }).scopeFor(parsed);
+    const scope = new LiveScript({ ensemble: () => sim.ensemble, act: () => [] }).scopeFor('until', parsed);
     return () => endsWait(sim.ensemble, parsed, scope);
   });
   const search = stopOfWatcher(scenario, (sim) => {

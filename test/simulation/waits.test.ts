@@ -72,8 +72,28 @@ describe("a wait doesn't accept a belief that was already wrong", () => {
   test('in the library', async () => {
     const sim = simulate({ clients: ['alice'] });
     sim.kill('leader');
+    await sim.until('alice is connected', 0);
     await sim.until('alice is connected');
     await expect(sim.run(() => sim.clients['alice']!.create('/a'))).resolves.toBe('/a');
+  });
+});
+
+describe("a request after a wait for a leader isn't spent on a server that's down", () => {
+  const lostOf = (head: string, request: string): number =>
+    ['1', '2', '3'].filter((seed) => {
+      const script = [SERVING, 'alice: create /a', 'kill: leader', 'until: new leader', request];
+      const { notes } = runText(head, script, { seed });
+      return notes.some((note) => note.type === 'client-returned' && note.error === 'CONNECTIONLOSS');
+    }).length;
+
+  test('so it succeeds', () => expect(lostOf(ALICE, 'alice: set /a 1')).toBe(0));
+
+  test.for([
+    [ALICE, '{ alice: set /a 1, expect: [ok, CONNECTIONLOSS] }'],
+    [`${ALICE}\n${STORED}`, 'alice: set /a 1'],
+    ['clients: [{ name: alice, servers: s3 }]', 'alice: set /a 1'],
+  ] as const)('unless that was meant, or it has no other: %s %s', ([head, request]) => {
+    expect(lostOf(head, request)).toBeGreaterThan(0);
   });
 });
 

@@ -8,16 +8,12 @@ import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { establishedLeader, type NameBindings } from '../../actions/server-ref.ts';
 import { isServing } from '../../actions/server-states.ts';
 import { findSession } from '../../actions/session-record.ts';
-import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import { peek } from '../../base/parts.ts';
 import type { LinkId } from '../../base/step.ts';
-import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
-import { isQuorum, isRunning } from '../../ensemble/health.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import { linkOf } from '../../kernel/link-index.ts';
-import { canRoundTrip, canRoundTripOn } from '../../kernel/link-path.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
-import type { World } from '../../kernel/world.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { trackerInCharge } from '../../zookeeper/server/session-tracker.ts';
 import { clientFacts, clientNameAt, clientsInCondition } from './client-state.ts';
@@ -29,6 +25,7 @@ import {
   subjectsOf,
   type ConditionScope,
 } from './evaluate-condition.ts';
+import { isIntact, listWorkingServers } from './working-servers.ts';
 
 export interface WaitScope extends ConditionScope {
   /** The IDs of the beliefs that were wrong when the wait began. */
@@ -127,42 +124,6 @@ function listWrongClients(ensemble: Ensemble, clients: readonly string[]): Belie
     const hasNoSession = sessions.length > 0 && sessions.every((session) => isEnding(ensemble, working, session));
     return links.some(leadsToService) && !hasNoSession ? [] : { holder: name, id: `${name} ${links.join()}` };
   });
-}
-
-/**
- * Returns the nodes of the read-only servers, and of each leader that's still connected to a quorum, with its learners.
- * Unlike `findWorkingQuorum`, it foresees a shutdown or a reset, and reads only what a real server reveals too.
- */
-function listWorkingServers(ensemble: Ensemble): number[] {
-  const { world } = ensemble;
-  const staying = ensemble.servers.filter(({ node }) => isRunning(world, node) && !isShuttingDown(world, node));
-
-  return staying.flatMap((server) => {
-    const { state, serving, readOnly } = peek(world.parts, server.refs.peer);
-    if (readOnly) return server.node;
-    if (state !== 'LEADING' || !serving) return [];
-
-    const members = staying.filter((each) => each === server || isLearnerOf(ensemble, each, server));
-    return isQuorum(ensemble, server, members) ? members.map(({ node }) => node) : [];
-  });
-}
-
-function isLearnerOf({ world, spec }: Ensemble, { name, node, refs }: ServerHandle, leader: ServerHandle): boolean {
-  const { state } = peek(world.parts, refs.peer);
-  if (state !== 'FOLLOWING' && state !== 'OBSERVING') return false;
-
-  const isReal = spec.servers.some((server) => server.name === name && server.isReal === true);
-  if (isReal) return canRoundTrip(world, node, leader.node);
-
-  const { link } = peek(world.parts, refs.learner);
-  return link !== null && linkOf(world, link)?.ends[1].node === leader.node && isIntact(world, link);
-}
-
-function isIntact(world: World, id: LinkId): boolean {
-  const link = linkOf(world, id);
-  if (link === null || !canRoundTripOn(world, link, 0)) return false;
-
-  return link.ends.every(({ state, reset }) => state === 'open' && reset === null);
 }
 
 function isEnding(ensemble: Ensemble, working: readonly number[], session: string): boolean {
