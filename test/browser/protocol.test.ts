@@ -31,7 +31,7 @@ suite('browser', findChromium(), (chromium) => {
         .waitFor();
 
       await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
-      await atEvent(page, 713);
+      await atEvent(page, 680);
       await showProtocol(page);
       await page.locator('.protocol .firing-broken', { hasText: 'ends at 1.3, and its own ends at 1.2' }).waitFor();
       await page.goBack();

@@ -15,7 +15,7 @@ import { findChromium } from './chromium.ts';
 import { atEvent, eventOf, workbench, showEvents, showInvariants } from './workbench.ts';
 
 /** Event at which ZOOKEEPER-4643 violates I-LOSS. */
-const VIOLATED_AT = 872;
+const VIOLATED_AT = 839;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);

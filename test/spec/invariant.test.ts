@@ -55,7 +55,7 @@ test('a branch from any earlier event reaches the same verdict after the same st
 
   const expected = reportOf(simulation);
   expect(expected?.status).toBe('violated');
-  for (const event of [0, 280, 455, 700, 712, 713, 800, 280]) {
+  for (const event of [0, 280, 455, 667, 679, 680, 800, 280]) {
     expect(reportOf(branchSimulation(simulation, event))).toEqual(expected);
   }
 });

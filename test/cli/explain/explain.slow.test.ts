@@ -103,7 +103,7 @@ test('run, explain, and report show the same steps, as text and as JSON', async 
   expect((await zablab(['explain', name])).out).toContain(steps);
   expect(readFileSync(join(out, 'story.md'), 'utf8')).toContain('4. **s3 truncates 1.3**');
   const { explanation } = explainJson.parse(JSON.parse((await zablab(['explain', name, '--json'])).out));
-  expect(explanation?.brokenRule).toMatchObject({ event: 713, server: 's1', rule: 'adoptEpoch' });
+  expect(explanation?.brokenRule).toMatchObject({ event: 680, server: 's1', rule: 'adoptEpoch' });
   expect(explanation?.steps[3]).toMatchObject({ kind: 'sync', servers: ['s3'], zxids: ['1.3'] });
   expect(JSON.parse((await zablab(['run', name, '--json'])).out)).toMatchObject({ explanation });
   expect(JSON.parse(readFileSync(join(out, 'result.json'), 'utf8'))).toMatchObject({ explanation });
