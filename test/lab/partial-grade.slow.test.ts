@@ -24,7 +24,7 @@ test('the terminal and every export say so, also for a saved grade, and the poin
   const grade = (...flags: string[]) =>
     zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
 
-  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, join(out, format)]));
+  const first = await grade('--github', ...earlier.flatMap(([format]) => [`--${format}`, join(out, format)]));
   expect(first.code).toBe(0);
   expect(first.out).toContain(`vote: 100 of 100 (${WARNING})\n`);
   expect(first.out).toContain(
@@ -84,13 +84,18 @@ test('an interrupted grading leaves every export alone, and says so', async () =
     writeFileSync(join(folder, student, 'vote.ts'), solutionOf('vote'));
   }
 
-  const formats = ['csv', 'junit', 'moodle', 'words'];
-  for (const format of formats) writeFileSync(join(out, format), 'earlier');
-  const flags = formats.flatMap((format) => [`--${format}`, join(out, format)]);
+  const earlier = Object.entries({
+    csv: 'student,lab,points,of',
+    junit: '<testsuites/>',
+    moodle: 'Identifier,Full name,Grade,',
+    words: '# Written answers',
+  });
+  for (const [format, text] of earlier) writeFileSync(join(out, format), text);
+  const flags = earlier.flatMap(([format]) => [`--${format}`, join(out, format)]);
   const ran = await zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', ...flags], { interruptAfter: 0 });
 
   expect(ran).toMatchObject({ code: 130, err: expect.stringMatching(/nothing was written to .*csv/) });
-  for (const format of formats) expect(readFileSync(join(out, format), 'utf8'), format).toBe('earlier');
+  for (const [format, text] of earlier) expect(readFileSync(join(out, format), 'utf8'), format).toBe(text);
 });
 
 test("a grade that ends after Ctrl-C is neither saved nor exported, because the student's compiler got it too", async () => {

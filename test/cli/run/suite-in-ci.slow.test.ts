@@ -48,7 +48,7 @@ test("the guide's recipe for CI passes the guides' correct scenarios, all on one
 
 test('an interrupted suite replaces the report with its results so far, and skips the rest', async () => {
   const { tests, junit } = projectOf(['expect: [s1 is down]', 'name: b', 'name: c']);
-  writeFileSync(junit, 'an earlier report');
+  writeFileSync(junit, '<testsuites name="earlier"/>');
 
   expect(await zablab(['run', tests, '--junit', junit], { interruptAfter: 0 })).toMatchObject({ code: 130 });
   expect(readFileSync(junit, 'utf8')).toContain('tests="3" failures="1" errors="0" skipped="2"');
