@@ -7,9 +7,10 @@ import { isMissing } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { isSimulatedClient } from '../ensemble/memory.ts';
+import type { LinkQuality } from '../kernel/network-state.ts';
 import type { World } from '../kernel/world.ts';
 import type { Action } from './action.ts';
-import { CUT_KEY, listSettings, restoringAction, type Setting } from './fault-settings.ts';
+import { CUT_KEY, listSettings, NETWORK_KEY, restoringAction, type Setting } from './fault-settings.ts';
 import { endsAllFaults, type ActionNote } from './note.ts';
 import { isShuttingDown } from './verbs/stop.ts';
 
@@ -46,11 +47,18 @@ export function lastFaultEndsAt(world: World): number | null {
 }
 
 /** When timed faults will restore the setting with this key; null if they won't. */
-export function findRestoreTime(world: World, key: string): number | null {
+function findRestoreTime(world: World, key: string): number | null {
   const holds = holdsOf(world).filter(({ setting }) => setting.key === key);
   if (holds.every(({ setting }) => setting.restore === null)) return null;
 
   return Math.max(...holds.map(({ endsAt }) => endsAt));
+}
+
+/** Returns when the timed `network` faults end, and the values that they'll restore; null if there's no such fault. */
+export function findNetworkRestore(world: World): { readonly at: number; readonly quality: LinkQuality } | null {
+  const at = findRestoreTime(world, NETWORK_KEY);
+  const restore = holdsOf(world).find(({ setting }) => setting.key === NETWORK_KEY)?.setting.restore;
+  return at !== null && restore?.type === 'network' ? { at, quality: restore } : null;
 }
 
 /** Whether an action that finds its work already done keeps it that way beyond the end of a timed fault. */

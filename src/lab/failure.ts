@@ -17,6 +17,7 @@ import type { FunctionCall } from '../text/lab-calls.ts';
 import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import { embedStudentCode } from './embed-code.ts';
 import type { StepSource } from './failure-steps.ts';
+import { GRADED_RUN } from './graded-run.ts';
 import type { Submission } from './submission.ts';
 import { harmOf } from './worst-failure.ts';
 
@@ -55,7 +56,7 @@ export function findSubmissionFailure(submission: Submission, written: string, f
   const wasteful: DecisionDifference[] = [];
   const run = openRun(scenario, {
     mutations: [mutation],
-    settles: false,
+    ...GRADED_RUN,
     wrapDecisions: (table, eventNow) => {
       const onOther = (report: DecisionDifference['tell'], isWasteful = false): void =>
         void (isWasteful ? wasteful : others).push({

@@ -15,6 +15,7 @@ import { openRun } from '../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import { runAndLocateFailure } from './failure-event.ts';
 import type { GradeTask, GradedItemTimer, GradedItem, WrittenAnswer } from './grade.ts';
+import { GRADED_RUN } from './graded-run.ts';
 import type { BugFindingLab } from './lab.ts';
 import { NEAR_MISS_SUFFIX, SETUP_KEYS } from './run-edits.ts';
 import type { SandboxedCode } from './sandboxed-code.ts';
@@ -231,7 +232,7 @@ function* runEachSeed(
   const results: SeedResult[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     yield before + seed;
-    const { result, event } = runAndLocateFailure(openRun(scenario, { seed: String(seed), mutations, settles: false }));
+    const { result, event } = runAndLocateFailure(openRun(scenario, { seed: String(seed), mutations, ...GRADED_RUN }));
     const violated = result.properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : []));
     results.push({ event, violated, failure: findFailedLine(scenario, result) });
   }

@@ -12,6 +12,7 @@ import { LAB_TEXT } from '../text/labs.ts';
 import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import { runAndLocateFailure } from './failure-event.ts';
 import type { GradeTask, GradedItemTimer, GradedItem } from './grade.ts';
+import { GRADED_RUN } from './graded-run.ts';
 import type { ScriptLab } from './lab.ts';
 import { STUDENT_LINES } from './run-edits.ts';
 
@@ -43,7 +44,7 @@ function gradeGoal(
   try {
     const own = readStudentLines(scenario, source, file);
     const whole = insertStudentLines(text, own);
-    const run = openRun(parseScenario(whole, `${scenario}.yaml`), { settles: false });
+    const run = openRun(parseScenario(whole, `${scenario}.yaml`), GRADED_RUN);
     const { result, event } = runAndLocateFailure(run);
     const why = describeUnmetGoals(result);
     if (why.length > 0) return { ...mark, points: 0, why, summary: why.slice(0, 1), scenario: whole, event };

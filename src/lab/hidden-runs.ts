@@ -17,6 +17,7 @@ import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
 import { isStudentError } from './check-answers.ts';
 import { findSubmissionFailure, type SubmissionFailure } from './failure.ts';
 import type { GradeTask } from './grade.ts';
+import { GRADED_RUN } from './graded-run.ts';
 import { PRACTICE_RUNS, type BehaviorJudge, type CodeLab, type HiddenRunSetting, type JudgedFailure } from './lab.ts';
 import { countMessages } from './message-count.ts';
 import { cachedResult, type RecordedCode, type RunCache } from './run-cache.ts';
@@ -193,8 +194,8 @@ function relativeMessageCount(
 /** How the scenario fails with these options. Null if it succeeds, or if it fails with the reference's rules too. */
 export function findScriptedHarm(text: string, options: RunOptions): Harm | null {
   const scenario = parseScenario(withSimpleTiming(text), 'hidden.yaml');
-  const { ok, unexpected } = runToEnd(openRun(scenario, { ...options, settles: false }));
-  return !ok && runToEnd(openRun(scenario, { settles: false })).ok ? harmOf(unexpected) : null;
+  const { ok, unexpected } = runToEnd(openRun(scenario, { ...options, ...GRADED_RUN }));
+  return !ok && runToEnd(openRun(scenario, GRADED_RUN)).ok ? harmOf(unexpected) : null;
 }
 
 function findHarm({ lab, mutation }: Submission, setting: HiddenRunSetting, seed: number): Harm | null {

@@ -8,6 +8,7 @@ import { decisionsForBugs } from '../search/hunt/required-mutations.ts';
 import type { HuntPlan } from '../search/strategies/plan.ts';
 import { runToEnd } from '../simulation/result.ts';
 import { openRun } from '../simulation/run-scenario.ts';
+import { GRADED_RUN } from './graded-run.ts';
 
 /** Counts the messages delivered in a run. `run` is a scenario's text, or the plan of a randomized run. */
 export function countMessages(run: string | HuntPlan, mutations: readonly string[]): number {
@@ -17,7 +18,7 @@ export function countMessages(run: string | HuntPlan, mutations: readonly string
   };
   if (typeof run === 'string') {
     const scenario = parseScenario(withSimpleTiming(run), 'hidden.yaml');
-    runToEnd(openRun(scenario, { mutations, settles: false }), ({ world }) => onEvent(world));
+    runToEnd(openRun(scenario, { mutations, ...GRADED_RUN }), ({ world }) => onEvent(world));
   } else runHuntPlan(run, decisionsForBugs({ preset: 'fixed', mutations, without: [] }), { properties: [], onEvent });
   return messages;
 }

@@ -21,6 +21,7 @@ import {
   type GradeTask,
   type PublicScenario,
 } from './grade.ts';
+import { GRADED_RUN } from './graded-run.ts';
 import { isApplicationLab, submissionFileName, type ApplicationLab, type CodeLab } from './lab.ts';
 import type { LastFailure } from './last-failure.ts';
 import type { SandboxedCode } from './sandboxed-code.ts';
@@ -93,5 +94,5 @@ function findOwnFailure(submission: Submission, { file, text }: PublicScenario):
   if (failure === null || isJudged || failure.promises.length > 0) return failure;
 
   const scenario = parseScenario(withSimpleTiming(text), file);
-  return runToEnd(openRun(scenario, { mutations: [], settles: false })).ok ? failure : null;
+  return runToEnd(openRun(scenario, { mutations: [], ...GRADED_RUN })).ok ? failure : null;
 }

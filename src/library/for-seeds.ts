@@ -8,9 +8,8 @@
 
 import { formatDuration } from '../base/duration.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
+import { findMeantRange } from '../scenario/seed-range.ts';
 import { deltaDebug } from '../search/shrink/delta-debugging.ts';
-import { findMeantRange } from '../simulation/warnings/misread-values.ts';
-import { NO_PLACE } from '../simulation/warnings/warning.ts';
 import { describeAction } from '../text/narration/ensemble.ts';
 import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
 import { checkFunctionArgument } from './client/arguments.ts';
@@ -86,7 +85,6 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
   validateFaultKinds(faults);
   const printer = makeWarningPrinter();
   let exposure = NO_EXPOSURE;
-  warnIfSeedLooksLikeSeveral(seeds, caller);
 
   for (const seed of listSeeds(seeds)) {
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
@@ -107,35 +105,26 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
     exposure = addExposure(exposure, tried.stage);
   }
 
+  if (exposure.runs === 0) {
+    throw new TypeError('forSeeds: got no seeds, so the test never ran. Pass a count such as 20, or a list of seeds.');
+  }
+
   const warning = unmetFaultsWarning(exposure, faults);
   if (warning !== null) printWarning({ ...warning, caller });
 }
 
-/** A string, as from an environment variable, is iterable too, but nobody means its letters. */
 function listSeeds(seeds: Seeds): Iterable<number | string> {
-  if (typeof seeds === 'string') return /^\d+$/.test(seeds) ? listSeeds(Number(seeds)) : [seeds];
+  if (typeof seeds === 'string') return listSeedsInText(seeds);
   return typeof seeds === 'number' ? Array.from({ length: seeds }, (_, i) => i + 1) : seeds;
 }
 
-/** On Windows, `set SEEDS=20 && npm test` leaves a space after the number. */
-function warnIfSeedLooksLikeSeveral(seeds: Seeds, caller: string): void {
-  if (typeof seeds !== 'string' || /^\d+$/.test(seeds)) return;
+/** A string, as from an environment variable, is iterable too, but nobody means its letters. */
+function listSeedsInText(text: string): Iterable<number | string> {
+  // On Windows, `set SEEDS=20 && npm test` leaves a space after the number.
+  if (/^\d*$/.test(text.trim())) return listSeeds(Number(text));
+  if (findMeantRange(text) === null) return [text];
 
-  const trimmed = seeds.trim();
-  const range = /^\d+$/.test(trimmed) ? { first: 1, last: Number(trimmed) } : findMeantRange(trimmed);
-  if (range === null) return;
-
-  const advice =
-    range.first === 1
-      ? `For seeds 1 to ${range.last}, pass the number ${range.last}`
-      : 'For several, pass an array of seeds';
-
-  printWarning({
-    kind: 'misread',
-    text: `forSeeds takes ${JSON.stringify(seeds)} for a single seed. ${advice}`,
-    place: NO_PLACE,
-    caller,
-  });
+  throw new TypeError(`forSeeds: "${text}" would be a single seed. Pass a count such as 20, or an array of seeds.`);
 }
 
 /** Throws a TypeError for an unknown kind. */
@@ -161,8 +150,9 @@ async function tryOnce<S extends Pick<Simulation, 'check'>>(
   const tried = { stage: runtime, violationOf: violation };
   try {
     await test(sim);
+    await runtime.finishChecks();
+    if (runtime.violation === null) runtime.testWarnings.endTest();
     await sim.check();
-    runtime.testWarnings.endTest(runtime.listPendingConditions());
     return { ...tried, failure: null };
   } catch (error) {
     return { ...tried, failure: { error } };

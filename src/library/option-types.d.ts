@@ -17,7 +17,7 @@ export interface Setup<Name extends string = string> extends ScenarioOptions<Nam
   readonly config?: { readonly [Key in keyof EnsembleSettings]: string | number | boolean } & NonNullable<SimulateOptions['config']>;
   /** Latency and packet loss, such as `{ latency: '5ms', loss: '1%' }`. Its keys are checked only at run time. */
   readonly network?: NetworkSettings | Readonly<Record<string, string>>;
-  /** Lines that run as the test advances time. One that fails prints a warning. */
+  /** Lines that run as the test advances time. One that fails also fails the test, unless `forSeeds` drew a fault before it. */
   readonly script?: Scripted<string extends Name ? never : Name>['script'];
   /** A scenario in YAML, whose script also runs. Of the other options, only `seed`, `preset`, `mutations`, `check`, and `page` then apply. */
   readonly scenario?: string;

@@ -8,6 +8,7 @@ import { addCustomMutation, type CustomMutation } from '../mutations/custom-muta
 import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { findMeantRange } from '../scenario/seed-range.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
 import { checkOptionKeys } from './client/arguments.ts';
@@ -88,6 +89,10 @@ export function parseSimulateOptions(options: Setup): ParsedSimulateOptions {
   const { seed, preset, mutations, check, scenario: text, page: _, ...content } = options;
   if (typeof (text ?? '') !== 'string') {
     throw new TypeError("scenario: must be YAML text. Pass an object's keys as options instead.");
+  }
+
+  if (findMeantRange(String(seed)) !== null) {
+    throw new TypeError(`seed: takes a single seed, but got "${seed}". For several, use forSeeds.`);
   }
 
   const ignored = Object.keys(withoutUndefined(content)).find((key) => !REPLACED_KEYS.includes(key));

@@ -30,6 +30,7 @@ import {
   advanceSimulation,
   applyInput,
   forkSimulation,
+  hasPendingWork,
   nextEventTime,
   openSimulation,
   advanceTimeTo,
@@ -227,16 +228,21 @@ export class ProgramRuntime {
     this.#rules.push(rule);
   }
 
-  /** The names of the `eventually` conditions that haven't held yet. The test's last statement may have satisfied one. */
-  listPendingConditions(): string[] {
-    const holdsNow = ({ holds }: UserInvariant): boolean => {
-      try {
-        return holds();
-      } catch {
-        return false; // a warning mustn't fail the test
-      }
-    };
-    return this.#rules.filter((rule) => rule.by !== null && !holdsNow(rule)).map(({ name }) => name);
+  /** Plays on after a test's last statement, until its `eventually` conditions and its scenario's checks are decided. */
+  async finishChecks(): Promise<void> {
+    const deadline = Math.max(...this.#rules.map(({ by }) => by ?? -Infinity));
+    if (deadline >= 0) {
+      await this.advanceUntil(() => this.#rules.every(({ by }) => by === null), Math.max(deadline, this.now));
+    }
+
+    if (!this.testWarnings.hasOpenChecks) return;
+
+    // A fault would only excuse the remaining checks.
+    this.setFaultSource(null);
+    const isJudged = (): boolean => !this.testWarnings.hasOpenChecks;
+    const plannedEnd = (): number => Math.max(this.now, this.run.monitor.endsAt(hasPendingWork(this.simulation)));
+    await this.advanceUntil(() => isJudged() || this.run.monitor.outcome.scriptDone, plannedEnd());
+    await this.advanceUntil(isJudged, plannedEnd());
   }
 
   /**
@@ -303,12 +309,12 @@ export class ProgramRuntime {
   }
 
   failProgram(client: string, error: unknown): void {
-    this.#break('a program failed', `${client}'s program failed: ${String(error)}`, error);
+    this.fail('a program failed', `${client}'s program failed: ${String(error)}`, error);
   }
 
   /** The violation's cause has the stack trace. */
   failAssertion(client: string, message: string): void {
-    this.#break(
+    this.fail(
       'I-APP',
       `${invariantLabel('I-APP')} violated: ${client} ${describeProgramFailure('assertion', message, null)}`,
       new Error(message),
@@ -384,6 +390,8 @@ export class ProgramRuntime {
     // A timer fires before the events of the same microsecond.
     const until = Math.min(limit, due - 1);
     this.testWarnings.judgeIfEnded(until);
+    if (this.violation !== null) return;
+
     if (Math.min(due, nextEventTime(this.simulation)) > limit) {
       advanceTimeTo(this.simulation, limit);
       this.#judge();
@@ -400,7 +408,7 @@ export class ProgramRuntime {
     const stops = (): boolean => {
       if (isSomethingToDo()) return true;
       this.testWarnings.judgeIfEnded(until);
-      return false;
+      return this.violation !== null;
     };
 
     const stop = advanceSimulation(this.simulation, { until, stops });
@@ -459,20 +467,23 @@ export class ProgramRuntime {
         at: at / 1000,
       };
     }
+
+    this.testWarnings.judgeLines();
   }
 
   #judge(): void {
     const remaining = this.#rules.filter(({ name, holds, by }) => {
       if (this.violation !== null) return true;
       const isSo = holds();
-      if (by === null && !isSo) this.#break(name, name);
-      else if (by !== null && !isSo && this.now >= by) this.#break(name, `${name}: didn't become true in time`);
+      if (by === null && !isSo) this.fail(name, name);
+      else if (by !== null && !isSo && this.now >= by) this.fail(name, `${name}: didn't become true in time`);
       return by === null || !isSo;
     });
     this.#rules = remaining;
   }
 
-  #break(property: string, sentence: string, cause?: unknown): void {
+  /** Fails the test, unless it has failed already. */
+  fail(property: string, sentence: string, cause?: unknown): void {
     this.violation ??= { property, sentence, event: this.ensemble.world.events, at: this.now / 1000, cause };
   }
 

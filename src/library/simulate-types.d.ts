@@ -131,11 +131,11 @@ export interface Simulation<Name extends string = string> {
 
   /** Adds an invariant that must always hold. It is checked after events and whenever your programs have run. */
   always(name: string, holds: () => boolean): void;
-  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. `forSeeds` warns if the test ends first. */
+  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. If the test ends first, `forSeeds` plays on. */
   eventually(name: string, holds: () => boolean, withinMs: number): void;
   /** Rejects with the first Violation of any invariant, built-in or your own. `run`, `until`, and `advance` do this automatically. */
   check(): Promise<void>;
-  /** Returns the scenario's failed lines, the faults that did nothing, and the warnings that `zablab run` would print if the run ended now. */
+  /** Returns the scenario's checks that failed after a random fault, the faults that did nothing, and the warnings that `zablab run` would print if the run ended now. */
   warnings(): readonly Warning[];
 
   /**
@@ -331,7 +331,7 @@ export declare class ZooKeeperError extends Error {
 
 /** A violated invariant or a failed `forSeeds` test, with everything needed to reproduce it. */
 export declare class Violation extends Error {
-  /** Your invariant's name, or a built-in one's ID. It is `test` if the test threw, and `a program failed` if a background program did. */
+  /** Your invariant's name, or a built-in one's ID. It is `test` if the test threw, `scenario` if one of its scenario's checks failed, and `a program failed` if a background program did. */
   readonly property: string;
   /** The number of the event at which the invariant was violated. */
   readonly event: number;

@@ -1,6 +1,7 @@
 /**
- * Collects what went wrong in a test without failing it: the scenario's failed lines, and the test's own mistakes. A
- * test can outlast its scenario, so the scenario is judged in passing, at the moment when `zablab run` would end it.
+ * Judges a test's scenario, and collects what went wrong without failing the test. A test can outlast its scenario, so
+ * the scenario is judged in passing, at the moment when `zablab run` would end it. A random fault can spoil any check
+ * that comes after it, so such a check only gets a warning.
  */
 
 import type { Action } from '../actions/action.ts';
@@ -13,9 +14,10 @@ import { buildRunResult } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { hasEnded, hasPendingWork } from '../simulation/simulation.ts';
-import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-warnings.ts';
+import { listWarnings } from '../simulation/warnings/list-warnings.ts';
+import { describeUnfiredRule } from '../simulation/warnings/unfired-faults.ts';
 import { NO_PLACE, type RunWarning, type WarningKind } from '../simulation/warnings/warning.ts';
-import { groupFailures, timesClause } from '../text/failures.ts';
+import { groupFailures, timesClause, type LineFailure } from '../text/failures.ts';
 import type { ViolationRecord } from './errors.ts';
 import { findCaller } from './stack-frames.ts';
 import { recordProgress, type WatchedScenario } from './unfinished-scenarios.ts';
@@ -25,6 +27,7 @@ interface RunningTest {
   readonly run: Run;
   readonly simulation: ScenarioSimulation;
   readonly violation: ViolationRecord | null;
+  readonly fail: (property: string, sentence: string) => void;
 }
 
 type DiskAction = Extract<Action, { readonly type: 'disk' }>;
@@ -47,8 +50,10 @@ export class TestWarnings {
   readonly #test: RunningTest;
   readonly #source: string;
   readonly #own: TestWarning[] = [];
-  /** The scenario's failures; null until it has ended. */
+  /** The scenario's failures that didn't fail the test; null until it has ended. */
   #verdict: readonly TestWarning[] | null;
+  /** How many of the script's results came before any drawn fault, and have been judged. */
+  #judgedLines = 0;
   /** The drawn faults on disks that no operation has met yet. */
   #waitingOnDisks: readonly DiskAction[] = [];
   /** The index of the first script line that came after a drawn fault. */
@@ -70,7 +75,13 @@ export class TestWarnings {
     this.#own.push(...forked.#own);
     this.#verdict = forked.#verdict;
     this.#firstDisturbedLine = forked.#firstDisturbedLine;
+    this.#judgedLines = forked.#judgedLines;
     this.#watched = forked.#watched;
+  }
+
+  /** Whether the scenario has checks ahead that could still fail the test. */
+  get hasOpenChecks(): boolean {
+    return this.#verdict === null && this.drawn.length === 0;
   }
 
   /** Call this if nobody will call `endTest`. */
@@ -101,6 +112,16 @@ export class TestWarnings {
     if (this.#waitingOnDisks.length > 0) {
       this.#waitingOnDisks = this.#waitingOnDisks.filter((action) => !meetsDiskFault(record, action));
     }
+  }
+
+  /** Fails the test if a line of the script has failed. Call this for each event. */
+  judgeLines(): void {
+    const { decided } = this.#test.simulation.monitor.outcome;
+    if (decided.length === this.#judgedLines || this.drawn.length > 0) return;
+
+    const failed = decided.slice(this.#judgedLines).filter(failsRun);
+    this.#judgedLines = decided.length;
+    this.#failTest(failed);
   }
 
   /** Returns the drawn actions, except for those that still wait for a packet or a disk's operation. */
@@ -135,12 +156,7 @@ export class TestWarnings {
   }
 
   /** Reports what's still open when a test ends. Only `forSeeds` knows that moment. */
-  endTest(pendingConditions: readonly string[]): void {
-    for (const name of pendingConditions) {
-      const text = `eventually "${name}" hadn't held when the test ended. Wait for it with sim.until, or advance to its deadline`;
-      this.add({ kind: 'unfinished', text });
-    }
-
+  endTest(): void {
     this.#verdict ??= this.#judge();
     this.printNew();
     if (this.drawn.length === 0) this.#print(this.#listPrinted(true));
@@ -176,26 +192,38 @@ export class TestWarnings {
     const atEnd = unexpected.filter(
       ({ id }) => !run.monitor.checker.violations.some(({ property }) => property === id),
     );
-    const violations = violationsInEventOrder({ properties: atEnd }).map((violation): TestWarning => ({
+    const violations = violationsInEventOrder({ properties: atEnd });
+
+    // An unhandled rejection is the program's mistake, whatever caused it.
+    const fatal = violations.find(({ kind }) => this.drawn.length === 0 || kind === 'rejection');
+    if (fatal !== undefined) this.#test.fail(fatal.property, violatedText(run, fatal));
+    if (this.drawn.length === 0) this.#failTest(expectations.filter(failsRun));
+    if (fatal !== undefined || this.drawn.length === 0) return [];
+
+    const warnings = violations.map((violation): TestWarning => ({
       kind: 'failed',
       text: violatedText(run, violation),
       subject: violation.property,
       place: NO_PLACE,
     }));
+    return [...this.#describeFailedLines(expectations), ...warnings];
+  }
 
-    return [...this.#describeFailedLines(expectations), ...violations];
+  #failTest(failed: readonly ExpectationResult[]): void {
+    if (failed.length > 0) this.#test.fail('scenario', groupFailures(failed).map(describeFailedLine).join('\n'));
   }
 
   #listFailures(): readonly TestWarning[] {
-    return this.#verdict ?? this.#describeFailedLines(this.#test.simulation.monitor.outcome.decided);
+    const { decided } = this.#test.simulation.monitor.outcome;
+    return this.#verdict ?? this.#describeFailedLines(decided.slice(this.#judgedLines));
   }
 
   #describeFailedLines(results: readonly ExpectationResult[]): TestWarning[] {
     const failed = results.filter((result) => failsRun(result) && !this.#isPreempted(result));
-    return groupFailures(failed).map(({ line, place, mismatch, times }) => ({
+    return groupFailures(failed).map((failure) => ({
       kind: 'failed',
-      text: `"${line}" failed${timesClause(times)}: ${mismatch}`,
-      place,
+      text: describeFailedLine(failure),
+      place: failure.place,
     }));
   }
 
@@ -222,6 +250,10 @@ export class TestWarnings {
     const disturbed = this.#test.run.scenario.lines.slice(this.#firstDisturbedLine);
     return disturbed.some((line) => line.place === place && line.verb !== 'operation' && !isControlVerb(line.verb));
   }
+}
+
+function describeFailedLine({ line, mismatch, times }: LineFailure): string {
+  return `"${line}" failed${timesClause(times)}: ${mismatch}`;
 }
 
 function meetsDiskFault(record: EventRecord, { node, faults }: DiskAction): boolean {

@@ -51,20 +51,16 @@ export function addExposure(exposure: Exposure, runtime: ProgramRuntime): Exposu
 
 /** Returns null if a run met a fault, or if none was asked for. */
 export function unmetFaultsWarning(exposure: Exposure, kinds: Kinds): TestWarning | null {
-  const wantsNoFaults = kinds?.length === 0 && exposure.runs > 0;
-  if (exposure.hasMetFault || wantsNoFaults) return null;
+  if (exposure.hasMetFault || kinds?.length === 0) return null;
 
   // Each run has said so already.
-  const lacksOnlyVictim =
-    exposure.runs > 0 && !exposure.hasRestartableClient && kinds?.every((kind) => kind === 'crash-client') === true;
+  const lacksOnlyVictim = !exposure.hasRestartableClient && kinds?.every((kind) => kind === 'crash-client') === true;
   if (lacksOnlyVictim) return null;
 
   return { kind: 'no-effect', text: describeUnmetFaults(exposure, kinds), place: NO_PLACE };
 }
 
 function describeUnmetFaults({ runs, hasClient, longestUs }: Exposure, kinds: Kinds): string {
-  if (runs === 0) return 'forSeeds had no seeds, so the test never ran. Pass a count such as 20, or a list of seeds';
-
   const asked = kinds === undefined ? '' : ` (${kinds.join(', ')})`;
   const finding = `forSeeds passed ${pluralize(runs, 'seed')} without meeting a random fault${asked}`;
   if (!hasClient && kinds?.every((kind) => KINDS_WITH_CLIENT.includes(kind)) === true) {

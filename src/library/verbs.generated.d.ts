@@ -33,13 +33,15 @@ export interface Verbs {
     readonly for?: Duration;
     /** Doesn't stall threads that start later. */
     readonly onlyLiving?: boolean;
+    /** Accepts a process that can't have this thread, which is otherwise refused. */
+    readonly optional?: boolean;
   };
   /** Resumes stalled threads. In YAML: `unstall: { server: s1, thread: SyncThread }` */
   readonly unstall: {
     readonly server: Target | ReadonlyArray<Target>;
     readonly thread: ThreadName;
   };
-  /** Partitions the network into groups. The servers and clients that aren't listed form one more group. In YAML: `partition: [[leader]]` */
+  /** Partitions the network into groups. The servers and clients that aren't listed form one more group, unless a group includes them as `rest`. In YAML: `partition: [[leader]]` */
   readonly partition: ReadonlyArray<Target | ReadonlyArray<Target>>;
   /** Cuts servers or clients off from all the others, until heal. Those that you list can still reach each other. In YAML: `isolate: leader` */
   readonly isolate: Target | ReadonlyArray<Target>;
@@ -134,7 +136,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -169,7 +171,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -204,7 +206,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -239,7 +241,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -274,7 +276,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -309,7 +311,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -332,7 +334,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
   };
   /** Breaks the connection when a client sends the next matching request, so that the server never gets it. In YAML: `lose-request: { client: alice, op: create }` */
@@ -347,7 +349,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, leaves out the warnings if no packet matches, or a new session's does. */
+    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
   };
   /** Waits for a length of time. In YAML: `wait: 2s` */

@@ -66,7 +66,7 @@ export type FailureKind = 'assertion' | 'exception' | 'limit';
 
 export type WarningCause = 'rejection' | 'measure' | 'request' | 'ended-watch' | 'stat-field';
 
-/** A likely mistake that doesn't change the run's verdict. */
+/** A likely mistake. Only a rejection changes the run's verdict, if it's still unhandled at the end. */
 export interface ProgramWarning {
   readonly cause: WarningCause;
   readonly message: string;

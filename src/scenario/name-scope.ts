@@ -19,6 +19,8 @@ export interface KnownNames {
   readonly servers: readonly string[];
   readonly clients: readonly string[];
   readonly groups: readonly string[];
+  /** The clients and groups that run a program. */
+  readonly programs: readonly string[];
   /** Name of the node of the real clients, if there is one. It can be cut off but not killed. */
   readonly outside: readonly string[];
   readonly realClients: RealClientNames;

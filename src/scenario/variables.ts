@@ -7,6 +7,7 @@
 import { closestMatch } from '../base/text.ts';
 import { replaceEntry } from './edit-entry.ts';
 import { inputErrorAt } from './error-with-fix.ts';
+import { convertCounterexample } from './former/meanings.ts';
 import { InputError, unknownNameMessage, describeFoundValue } from './input-error.ts';
 import { isProgramPath } from './programs/embed.ts';
 import { commaListSchema } from './scalars.ts';
@@ -50,7 +51,8 @@ export const BUILT_IN_VARIABLES: readonly string[] = ['client', 'n', 'it'];
 const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\}|\$)/g;
 
 export function readScenarioYaml(text: string, file: string): ScenarioYaml {
-  const written = readYaml(text, file);
+  const read = readYaml(text, file);
+  const written = { ...read, plain: convertCounterexample(read.plain) };
   const plain = isRecord(written.plain) ? withImpliedTiming(written.plain) : written.plain;
   if (!isRecord(plain) || !EXPERIMENT_KEYS.some((key) => Object.hasOwn(plain, key))) {
     return { ...written, plain, written, variables: [], uses: [], seeds: null, shown: null };

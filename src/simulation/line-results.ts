@@ -114,6 +114,11 @@ function listResults({ run, simulation, progress, moments }: ObservedRun, isOver
     );
   }
 
+  for (const { place, advice } of failures.values()) {
+    if (advice === undefined) continue;
+    results.set(place.line, { ...resultAt(place.line, end), warning: advice.text, advisedLines: advice.lines });
+  }
+
   for (const { place, text, advisedLines = [] } of warnings) {
     results.set(place.line, { ...resultAt(place.line, null), warning: text, advisedLines });
   }

@@ -27,6 +27,7 @@ import { describeOwnRequests, type RealClientNames } from '../scenario/real-clie
 import { groupNames } from '../scenario/workloads/client-groups.ts';
 import { parseLimit } from '../scenario/workloads/measurement-names.ts';
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';
+import { listProgramNames } from './ensemble-spec.ts';
 import type { RunInput } from './entry.ts';
 import type { RunOptions } from './run-scenario.ts';
 
@@ -182,6 +183,7 @@ function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
     {
       servers: [...there, ...joiners],
       clients,
+      programs: listProgramNames(ensemble.spec.clients),
       groups: groupNames(ensemble.spec.clients),
       outside,
       realClients: realClientNames(ensemble, parsed.lines),

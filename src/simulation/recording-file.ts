@@ -6,6 +6,8 @@
 import { z } from 'zod';
 import type { Action } from '../actions/action.ts';
 import { predates } from '../base/version.ts';
+import { MEANINGS_SINCE } from '../scenario/former/meanings-version.ts';
+import { convertStoredText } from '../scenario/former/stored-text.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { RECORDING_FORMAT } from '../scenario/recording-format.ts';
 import { defaultsToSimpleTiming, withSimpleTiming } from '../scenario/timing.ts';
@@ -80,7 +82,7 @@ export function createRecordingHeader(head: Omit<RecordingHeader, 'format' | 'fo
 export function parseRecording(text: string, file: string): RecordedRun {
   const lines = text.split('\n');
   const rest = lines.pop() ?? ''; // text after the last newline: empty, or a line that a crash cut off
-  const head = withRecordedTiming(withRequestLimit(read(sessionHead, lines[0] ?? rest, { file, line: 1 })));
+  const head = convertHeader(read(sessionHead, lines[0] ?? rest, { file, line: 1 }));
   const inputs: RecordedInput[] = [];
   let end: RecordingEnd | null = null;
   for (const [i, line] of lines.entries()) {
@@ -105,6 +107,17 @@ function withRequestLimit(head: RecordingHeader): RecordingHeader {
 
 function withRecordedTiming(head: RecordingHeader): RecordingHeader {
   return defaultsToSimpleTiming(head.version) ? { ...head, scenario: withSimpleTiming(head.scenario) } : head;
+}
+
+function withRecordedMeanings(head: RecordingHeader): RecordingHeader {
+  if (!predates(head.version, MEANINGS_SINCE)) return head;
+
+  const { text, seed } = convertStoredText(head.scenario);
+  return { ...head, scenario: text, seed: head.seed ?? seed };
+}
+
+function convertHeader(head: RecordingHeader): RecordingHeader {
+  return withRecordedMeanings(withRecordedTiming(withRequestLimit(head)));
 }
 
 /** Formats a session as a file, the inverse of `parseRecording`. */

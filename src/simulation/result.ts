@@ -8,7 +8,9 @@ import { isRemoved, serverView } from '../ensemble/views.ts';
 import { REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
 import type { MeasurementState } from '../measurements/state.ts';
 import { finalPropertyReports, type PropertyReport } from '../properties/checker.ts';
-import type { Scenario } from '../scenario/parse-scenario.ts';
+import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
+import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
+import { unfiredFaultResults } from './lapses.ts';
 import { failsRun, measurementsAt, unperformedLineResult, type ExpectationResult } from './outcome.ts';
 import { measureReadings } from './readings.ts';
 import type { Run } from './run-scenario.ts';
@@ -58,6 +60,29 @@ function requestLimitResults({ scenario }: Run, { submitted }: MeasurementState)
   const place = scenario.lines.findLast(({ verb }) => verb === 'workload')?.place ?? scenario.placeOf(['script']);
   const found = 'the run stopped early at that limit. Give the workloads a shorter "for", or a "rate"';
   return [{ text: `the workloads send at most ${formatCount(REQUESTS_MAX)} requests`, place, ok: false, found }];
+}
+
+/** A script that doesn't finish in time has its own failure. */
+function timeLimitResults({ scenario, untilUs, recorded }: Run, { monitor }: ScenarioSimulation): ExpectationResult[] {
+  const { scriptDone, faultsEndAt, workloadsEndAt } = monitor.outcome;
+  const isCutShort = Math.max(faultsEndAt, workloadsEndAt) > DURATION_DEFAULTS.runUs;
+  if (untilUs !== null || recorded !== null || !scriptDone || !isCutShort) return [];
+
+  const timed = [...scenario.lines, ...scenario.clicks.map(({ line }) => line)];
+  const [longest] = timed.toSorted((a, b) => durationOf(b) - durationOf(a));
+  const found = 'the run reached its limit of one hour first. To run for longer, add a key such as "until: 3h"';
+  return [
+    {
+      text: longest?.text ?? 'the faults end',
+      place: longest?.place ?? scenario.placeOf(['script']),
+      ok: false,
+      found,
+    },
+  ];
+}
+
+function durationOf(line: ScriptLine): number {
+  return (line.verb === 'workload' ? line.value.for : line.for) ?? 0;
 }
 
 /** The result of each entry under `expect`, in their order. */
@@ -110,6 +135,7 @@ export function* playToResult(
 export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunResult {
   const { ensemble, monitor, coming, next } = simulation;
   const { world } = ensemble;
+  const isOver = hasEnded(simulation);
   const properties = finalPropertyReports(monitor.checker, ensemble);
   const violated = properties.filter(({ status }) => status === 'violated');
   const measurements = [
@@ -121,6 +147,9 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
   const expectations = [
     ...finalExpectationResults(monitor.outcome, run.scenario, ensemble, properties, hasOwnMutations(run), measurements),
     ...requestLimitResults(run, monitor.measurements),
+    ...(isOver
+      ? [...unfiredFaultResults(monitor.outcome, run.scenario, ensemble), ...timeLimitResults(run, simulation)]
+      : []),
     ...coming
       .slice(next)
       .flatMap(({ what }) =>
@@ -142,7 +171,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     properties,
     expectations,
     measurements,
-    warnings: listWarnings(run, simulation, hasEnded(simulation)),
+    warnings: listWarnings(run, simulation, isOver),
     violation: unexpected[0] ?? violated[0] ?? null,
     unexpected,
     servers: ensemble.servers.map(({ node, preset }) => {

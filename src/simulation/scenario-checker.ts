@@ -13,6 +13,7 @@ import { isRecovering } from '../properties/checks/application.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { listApplicationRules } from './application-rules.ts';
+import { checkSetupWrites } from './lapses.ts';
 import {
   copyExpectationState,
   failsRun,
@@ -64,6 +65,7 @@ export function makeScenarioChecker(
     onEvent: (ensemble) => {
       observeEvent(checker, ensemble);
       if (ensemble.world.record.notes.length > 0) recordMeasurements(measurements, ensemble.world, checker);
+      checkSetupWrites(outcome, scenario, ensemble, checker.state.ghost.committed);
       updateExpectations(outcome, scenario, ensemble, measurements);
       if (end.recorded?.events === outcome.events) {
         outcome.matchesRecording = hashText(ensemble.world.hash) === end.recorded.traceHash;

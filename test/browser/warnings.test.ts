@@ -9,7 +9,7 @@ const SLIPS = `name: Two slips
 clients: [alice, { name: bob, servers: s4 }]
 script:
   - alice: create /lock
-  - lose-reply: { client: alice, op: create, path: /lock }
+  - resume: s1
   - wait: 3s
   - add: { server: s4, observer: true }
 `;
@@ -21,7 +21,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await bench.openAt(100);
     await dropText(page, SLIPS);
     await page.getByRole('button', { name: '2 warnings' }).click();
-    await page.getByRole('dialog').getByText('never fired').waitFor();
+    await page.getByRole('dialog').getByText('changed nothing').waitFor();
   });
 
   test('an experiment in JSON opens as an experiment', async () => {

@@ -1,4 +1,4 @@
-// What a passing test is told: its scenario's failed lines, its pending conditions, and its faults that did nothing.
+// A test fails with its scenario's checks and its pending conditions, and is told of its faults that did nothing.
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -31,70 +31,67 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks());
 
-const failedLines = (sim: Simulation): number[] =>
-  sim.warnings().flatMap(({ kind, line }) => (kind === 'failed' ? line : []));
-const distinct = (lines: readonly number[]): number[] => [...new Set(lines)].sort((a, b) => a - b);
-
 // These depend on the moment at which the run ends.
 const ENDINGS = ['', 'expect:\n  - all serving\n  - /d/e exists on all\n  - ann is connected\n', 'until: 3s\n'];
 
-test('generated scenarios fail the same lines as in `zablab run`', async () => {
+test('generated scenarios fail as they do in `zablab run`', async () => {
   const count = repeats(500, 8);
-  const [command, library, shown]: number[][][] = [[], [], []];
+  let failures = 0;
 
-  for (let seed = 1; command!.length < count; seed++) {
+  for (let seed = 1; seed <= count; seed++) {
     const text = generateFailure(seed);
     const file = savedAs('a.yaml', text + (/^expect:/m.test(text) ? '' : ENDINGS[seed % ENDINGS.length]));
 
     // A folder's JSON takes no replays.
     const { runs } = JSON.parse((await zablab(['run', dirname(file), '--json'])).out) as RunsJson;
     const json = runs[0]!;
-    // A violation fails the test itself, which then doesn't reach the later lines.
-    if (json.violation !== null) continue;
+    const failed = json.expectations.find(({ ok }) => !ok);
 
-    command!.push(distinct(json.expectations.flatMap(({ ok, line }) => (ok ? [] : line))));
-
-    printed = [];
     const sim = simulate({ scenario: await loadScenario(file) });
-    try {
-      while (sim.now < json.virtualMs + 2500) await sim.advance(seed % 2 === 0 ? 333 : 7000);
-    } catch (error) {
-      // The script goes on after the scenario's `until`.
-      if (!(error instanceof Violation) || error.at <= json.virtualMs) throw error;
-    }
+    const error: unknown = await sim.advance(json.virtualMs + 2500).catch((thrown: unknown) => thrown);
 
-    library!.push(distinct(failedLines(sim)));
-    shown!.push(distinct(printed.flatMap((each) => /" failed.*a\.yaml:(\d+)/.exec(each)?.[1] ?? []).map(Number)));
+    // The script goes on after the scenario's `until`.
+    if (json.ok) expect(error instanceof Violation ? error.at : Infinity, text).toBeGreaterThan(json.virtualMs);
+    else expect(error, text).toBeInstanceOf(Violation);
+
+    if (failed === undefined || json.violation !== null) continue;
+    failures += 1;
+    expect(error, text).toMatchObject({ property: 'scenario' });
   }
 
-  expect(library).toEqual(command);
-  expect(shown).toEqual(command);
-  expect(command!.filter((lines) => lines.length > 0).length).toBeGreaterThan(count / 3);
+  expect(failures).toBeGreaterThan(count / 4);
+});
+
+test('a failed line fails the test at once', async () => {
+  const sim = simulate({ scenario: FAILING });
+  await expect(sim.advance(60_000)).rejects.toThrow('"alice: get /x" failed: Expected "2", but got "1"');
+  expect(sim.now).toBeLessThan(2000);
+  expect(printed).toEqual([]);
 });
 
 test('`expect` is judged when the scenario ends, also in a fork and after addClient', async () => {
-  const sim = simulate({ scenario: FAILING });
+  const sim = simulate({
+    scenario: 'clients: [alice]\nscript: [{ alice: create /x 1, at: 2s }]\nexpect: [/x = 2 on all]',
+  });
   await sim.advance(3000);
-  expect(failedLines(sim)).toEqual([4, 5]);
 
   const fork = sim.fork();
   fork.addClient('bob');
-  for (const each of [sim, fork]) {
-    await each.advance(5000);
-    await each.run(() => each.clients['alice']!.set('/x', '2'));
-    expect(failedLines(each)).toEqual([4, 5, 7]);
-  }
+  for (const each of [sim, fork]) await expect(each.advance(5000)).rejects.toThrow('"/x = 2 on all" failed');
+});
 
-  expect(printed).toHaveLength(3);
+test("forSeeds plays on to its scenario's checks", async () => {
+  const script = [{ wait: '10s' }];
+  await forSeeds(1, { script, expect: ['all serving'], faults: [] }, async () => {});
+  await expect(forSeeds(1, { script, expect: ['no leader'] }, async () => {})).rejects.toThrow('"no leader" failed');
 });
 
 test("a scenario's own `eventually` is checked at its end", async () => {
-  await simulate({ eventually: 'no leader' }).advance(5000);
-  expect(printed).toEqual([expect.stringContaining(`"no leader" didn't hold`)]);
+  await expect(simulate({ eventually: 'no leader' }).advance(5000)).rejects.toThrow(`"no leader" didn't hold`);
 });
 
-test('each warning is printed once, however many seeds run', async () => {
-  await forSeeds(3, { scenario: FAILING, faults: ['slow'] }, (sim) => sim.advance(20_000));
+test('a check after a drawn fault only warns, and each warning is printed once, however many seeds run', async () => {
+  await forSeeds(3, { scenario: FAILING.replace('1.5s', '15s'), faults: ['slow'] }, (sim) => sim.advance(20_000));
   expect(printed).toHaveLength(3);
 
   for (const seed of [1, 2, 3]) simulate({ seed }).restart('leader');
@@ -104,10 +101,9 @@ test('each warning is printed once, however many seeds run', async () => {
   expect(printed).toHaveLength(5);
 });
 
-test('only the end of a forSeeds test reports a pending `eventually`, or a fault that never fired', async () => {
+test('only the end of a forSeeds test reports a fault of its own that never fired', async () => {
   const body = async (sim: Simulation): Promise<void> => {
     let isDone = false;
-    sim.eventually('never', () => false, 30_000);
     sim.eventually('at last', () => isDone, 30_000);
     sim.fault({ drop: { type: 'TRUNC' } });
     await sim.advance(100);
@@ -119,7 +115,32 @@ test('only the end of a forSeeds test reports a pending `eventually`, or a fault
   expect(printed).toEqual([]);
 
   await forSeeds(2, { faults: [] }, body);
-  expect(printed).toEqual([expect.stringContaining('eventually "never"'), expect.stringContaining('never fired')]);
+  expect(printed).toEqual([expect.stringContaining('never fired')]);
+});
+
+test('forSeeds plays on until each `eventually` holds, or to its deadline', async () => {
+  const within = (ms: number) =>
+    forSeeds(1, { faults: [] }, async (sim) => {
+      let isDone = false;
+      void sim.sleep(5000).then(() => (isDone = true));
+      sim.eventually('done', () => isDone, ms);
+    });
+
+  await within(6000);
+  await expect(within(4000)).rejects.toThrow("done: didn't become true in time");
+});
+
+test.for([0, Number.NaN, [], '0', ''])('forSeeds refuses %j, which has no seeds', async (seeds) => {
+  await expect(forSeeds(seeds, {}, async () => {})).rejects.toThrow('no seeds');
+});
+
+test('a range is refused as a seed, and a count may have a space after it', async () => {
+  await expect(forSeeds('1..20', {}, async () => {})).rejects.toThrow('would be a single seed');
+  expect(() => simulate({ seed: '5-9' })).toThrow('takes a single seed');
+
+  const seeds = new Set<string>();
+  await forSeeds('2 ', { faults: [] }, async (sim) => void seeds.add(sim.seed));
+  expect([...seeds]).toEqual(['1', '2']);
 });
 
 test('a fault that did nothing says why and where, but heal and calm are quiet', () => {
@@ -180,7 +201,7 @@ test("a test that stops before its scenario's checks is told so once, and one th
   await setImmediate();
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
 
-  const finishing = simulate({ expect: ['no leader'] });
+  const finishing = simulate({ expect: ['all serving'] });
   for (const seed of [1, 2]) await simulate({ seed, expect: ['no leader'] }).advance(100);
   await finishing.fork().advance(5000);
   simulate({ script: [{ check: 'no leader' }] });
@@ -191,7 +212,7 @@ test("a test that stops before its scenario's checks is told so once, and one th
     '"check: no leader"',
   ]);
 
-  expect(printed).toEqual([expect.stringContaining('(expect[0])')]);
+  expect(printed).toEqual([]);
 });
 
 test('a test that awaits a file between two steps gets no warning', async () => {
@@ -253,19 +274,6 @@ test("a disk's fault counts only once an operation has met it", async () => {
 
 test.for<[string, () => Promise<void>, string]>([
   ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a random fault. '],
-  ['has no seeds', () => forSeeds([], {}, async () => {}), 'no seeds'],
-  ['has no seeds and no faults', () => forSeeds('0', { faults: [] }, async () => {}), 'no seeds'],
-  [
-    'gets a range as text',
-    () => forSeeds('1..20', { faults: [] }, async () => {}),
-    '"1..20" for a single seed. For seeds 1 to 20, pass',
-  ],
-  [
-    'gets a number and a space',
-    () => forSeeds('20 ', { faults: [] }, async () => {}),
-    '"20 " for a single seed. For seeds 1 to 20, pass',
-  ],
-  ['gets a later range as text', () => forSeeds('5-9', { faults: [] }, async () => {}), 'pass an array of seeds'],
   ['has no client', () => forSeeds(1, { faults: ['expire'] }, (sim) => sim.advance(20_000)), "there's no client"],
   [
     'takes over Node',
@@ -299,7 +307,7 @@ test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])(
 script:
   - until: alice is connected
   - alice: create /lock
-  - alice: set /nope 1
+  - alice: get /nope
 expect: [/lokc missing on all]
 `;
 
@@ -318,7 +326,7 @@ expect: [/lokc missing on all]
 test("simulate and forSeeds also print a changed timeout and a release's difference, but not what holds only at the end", async () => {
   const options: SeedsSetup<'alice'> = {
     clients: [{ name: 'alice', timeout: '5min' }],
-    script: [{ alice: 'set /nope 1' }],
+    script: [{ alice: 'get /nope' }],
     faults: [],
   };
 

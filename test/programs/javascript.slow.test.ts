@@ -97,6 +97,15 @@ test.for([
   ['[1, 2].forEach(async () => { await zk.sleep(1); typo; });', 'unhandled rejection at app.ts:2: ReferenceError'],
   [`zk.get('/missing');`, 'unhandled rejection at app.ts:2: ZooKeeperError: NONODE'],
   ['setTimeout(async () => null.a);', 'unhandled rejection at app.ts:2: TypeError'],
+  [`zk.measure('reads', () => typo);`, 'unhandled rejection at app.ts:2: ReferenceError'],
+])('an unhandled rejection violates I-APP: %s', ([body = '', text = '']) => {
+  const { result, violation } = runProgram(withBody(body), EXPIRY);
+  expect(result.violation?.violation).toMatchObject({ property: 'I-APP', kind: 'rejection' });
+  expect(violation).toContain(text);
+  expect(result.warnings.map((each) => each.text).join()).not.toContain('rejection');
+});
+
+test.for([
   [`await zk.measure('reads', () => typo).catch(() => {});`, 'measured request at app.ts:2: ReferenceError'],
   [`await zk.exists('/a/');`, 'app.ts:2: Java\'s client would reject the path "/a/", because it ends with a slash'],
   [`await zk.multi([{ create: '/a', container: true, ephemeral: true }]);`, 'no ephemeral container'],

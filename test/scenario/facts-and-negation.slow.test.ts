@@ -220,10 +220,9 @@ test.for(['kill: leader', 'isolate: leader', 'kill: all, for: 1s'])(
 );
 
 test('a valid line that probably means something else gets a warning', () => {
-  const lines = ['until: all serving', '{ alice: get /a, expect: NoNode }', 'check: 0 of all are LEADING'];
+  const lines = ['until: all serving', '{ alice: get /a, expect: NoNode }'];
   expect(runText('clients: [alice]', lines).result.warnings.map(({ text }) => text.split('. ').at(-1))).toEqual([
     'Write "expect: NONODE"',
-    'Write "exactly 0 of"',
   ]);
 });
 

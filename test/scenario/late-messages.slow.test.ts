@@ -39,7 +39,8 @@ function play(lines: readonly string[], head = '', seed = 1) {
       }
     },
   );
-  return { ...result, caught, proposed, texts: result.warnings.map(({ text }) => text) };
+  const unfired = result.expectations.flatMap(({ isUnfired, mismatch = '' }) => (isUnfired === true ? mismatch : []));
+  return { ...result, caught, proposed, texts: [...unfired, ...result.warnings.map(({ text }) => text)] };
 }
 
 test('"write" catches what the zxid of that write would, and the note has its transaction', () => {

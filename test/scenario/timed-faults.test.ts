@@ -59,7 +59,7 @@ test.for(FAULTS)('"%s" is in force for its time, and can be stored', (fault) => 
   const stateAt = (us: number): string | undefined => states.findLast(([at]) => at <= us)?.[1];
   expect(stateAt(3_999_999)).not.toBe(stateAt(999_999));
   expect(stateAt(4_000_000)).toBe(stateAt(999_999));
-  expect(result.warnings.filter(({ kind }) => kind !== 'never-fired')).toEqual([]);
+  expect(result.warnings).toEqual([]);
   const action = notes.filter((note) => note.type === 'acted').find(({ atUs }) => atUs === 1_000_000)!.action;
   expect(parseRecordedAction(JSON.parse(JSON.stringify(action)))).toEqual(action);
   expect(actionToScriptLine(action, ['s1', 's2', 's3', 'alice'])).toMatchObject({ for: '3s' });
@@ -192,7 +192,7 @@ const warnings = (...lines: string[]) => run(...lines).result.warnings.map(({ te
 
 test('a packet stays held until the longest hold on it ends, in any order', () => {
   const holds = [
-    '{ hold: { type: PROPOSAL, to: s1 }, for: 3s }',
+    '{ hold: { type: PROPOSAL, to: s1, optional: true }, for: 3s }',
     '{ hold: { type: PROPOSAL, to: followers }, for: 100ms }',
   ];
   const write = ['{ alice: create /a, async: true }', 'wait: 1s', 'check: [/a missing on s1, /a exists on s2]'];
@@ -227,13 +227,9 @@ test.each(['kill: s1', 'pause: s1', 'cut: s1 > s2'])(
   },
 );
 
-test('a link that keeps the delay of a timed network fault gets a warning, and the narration excepts it', () => {
+test('the narration of a network fault excepts a link with its own values', () => {
   const slow = '{ network: { latency: 200ms }, for: 1s }';
-  const { narration, result } = run(slow, '{ link: { from: s1, to: all, loss: 1% }, for: 2s }');
+  const { narration } = run(slow, '{ link: { from: s1, to: all, loss: 1% }, for: 2s }');
 
   expect(narration.findLast((line) => line.includes('all links'))).toContain('except those that `link` has changed');
-  expect(result.warnings.map(({ text }) => text)).toEqual([expect.stringContaining('copied the latency')]);
-  expect(warnings(slow, '{ link: { from: s1, to: all, loss: 1% }, for: 500ms }')).toEqual([]);
-  expect(warnings(slow, 'link: { from: s1, to: all, latency: 1ms }')).toEqual([]);
-  expect(warnings('{ network: { loss: 1% }, for: 1s }', 'link: { from: s1, to: all, loss: 2% }')).toEqual([]);
 });

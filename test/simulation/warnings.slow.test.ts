@@ -27,20 +27,9 @@ const FIRST_LINE = 5;
 
 /** Each slip, and the lines that were meant. */
 const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = [
-  [
-    'never-fired',
-    'lose-reply: { path: /y }, a: get /k',
-    'lose-reply: { path: /k }, { a: get /k, expect: CONNECTIONLOSS }, wait: 3s',
-  ],
-  [
-    'never-fired',
-    'delay: { type: SNAP, by: 1ms }, calm',
-    'delay: { type: PROPOSAL, from: all, by: 1ms, times: 9 }, a: set /k 1, calm',
-  ],
-  ['never-fired', 'hold: { type: TRUNC }', 'hold: { type: TRUNC, optional: true }'],
-  ['unchecked-failure', 'app: set /x 1', '{ app: set /x 1, expect: NONODE }, a: stat -w /x'],
-  ['unchecked-failure', '{ a: "multi { delete /x }", async: true }', 'a: "multi { set /k 1 }"'],
-  ['unchecked-failure', 'a: deleteall /x', 'a: ls -R /k'],
+  ['unchecked-failure', 'app: get /x', '{ app: set /x 1, expect: NONODE }, a: stat -w /x'],
+  ['unchecked-failure', '{ a: "multi { create /k }", async: true }', 'a: "multi { set /k 1 }"'],
+  ['unchecked-failure', 'a: ls -R /x', 'a: ls -R /k'],
   ['no-effect', 'resume: s1', 'pause: s1, wait: 1ms, resume: all'],
   ['no-effect', 'isolate: s1, heal', 'isolate: s1, wait: 1ms, heal'],
   [
@@ -59,7 +48,6 @@ const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = 
     'workload: { clients: app2, do: create /$client-$n, rate: 1/s }',
   ],
   ['misread', '{ repeat: "1,000", do: { say: x } }', '{ repeat: "100,200", do: { say: x } }'],
-  ['misread', '{ until: all serving, within: 500m }', '{ until: all serving, within: 5m }'],
 ];
 
 test('exactly the lines with a slip get a warning, in every interface', async () => {
@@ -113,7 +101,6 @@ test('each warning says what happened and where', async () => {
   const texts = [
     ...SLIPS.map(([, slip]) => scenarioWith([`${slip}, wait: 1ms`])),
     ...[
-      'seed: 1..20',
       'vary: { rate: [5, 1,000] }\nscript: [say: $rate]',
       'clients: [a]\nscript: [a: create /a]',
       'clients: [{ name: a, count: 2, timeout: 5min }, { name: b, timeout: 1s }]\nscript: [wait: 3s]',

@@ -11,6 +11,7 @@ export const RUN_BAR_TEXT = {
   seed: 'Seed',
   applySeed: 'Run',
   randomSeed: 'Run with a random seed',
+  seedRange: 'Enter a single seed, such as 7.',
   seedHint: 'The seed decides every delay and random choice. The same seed always gives the same run.',
   version: 'Version to simulate',
   withBug: 'With the bug',

@@ -37,7 +37,7 @@ function resetRules(
   selector: ParsedValue<typeof REPLY_SELECTOR>,
   scene: VerbContext,
 ): ActionOfType<'message-rule' | 'packets'>[] {
-  const { skip = 0, times = scene.isTimed ? EVERY_PACKET : 1 } = selector;
+  const { skip = 0, times = scene.lastsUs === undefined ? 1 : EVERY_PACKET } = selector;
   return requestMatches(selector, scene).map(({ content = {} }) => ({
     type: 'message-rule',
     match: { packet, content },

@@ -55,7 +55,7 @@ export const PACKET_COUNT_FIELDS = {
   ),
   optional: optionalField(
     BOOLEAN_SHAPE,
-    "In a scenario's script, leaves out the warnings if no packet matches, or a new session's does.",
+    "In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does.",
   ),
 } as const;
 
@@ -160,7 +160,7 @@ function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext)
     port,
     zxid,
     skip = 0,
-    times = scene.isTimed ? EVERY_PACKET : 1,
+    times = scene.lastsUs === undefined ? 1 : EVERY_PACKET,
     inFlight = false,
     resend = false,
     by = 0,

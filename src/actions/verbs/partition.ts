@@ -9,9 +9,13 @@ import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { ENDPOINT_LIST_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
 
+/** In a partition, the servers that no other group lists, with the clients of their sites. `rest` has every client. */
+export const OTHER_SERVERS = 'other-servers';
+
 export const partitionVerb = defineActionVerb({
   type: 'partition',
-  description: "Partitions the network into groups. The servers and clients that aren't listed form one more group.",
+  description:
+    "Partitions the network into groups. The servers and clients that aren't listed form one more group, unless a group includes them as `rest`.",
   example: '[[s1, alice], s2]',
   valueShape: { is: 'list', of: ENDPOINT_LIST_SHAPE },
   fields: { groups: z.array(z.array(NODE_INDEX_SCHEMA)) },
@@ -21,13 +25,25 @@ export const partitionVerb = defineActionVerb({
   affectsSessions: true,
   validate: (groups) => {
     const all = groups.flat();
+    if (all.includes('rest') && all.includes(OTHER_SERVERS))
+      return `"rest" includes "${OTHER_SERVERS}". Use only one of them`;
+
     const twice = all.find((name, i) => all.indexOf(name) !== i);
     return twice === undefined ? null : `${twice} is in two groups. List each name only once`;
   },
   actions: (groups, { ensemble, endpoints }) => {
-    const named = groups.map((group) => endpoints(group.filter((name) => name !== 'rest')));
-    const rest = endpoints(['all', ...siteNames(ensemble.spec.network)]).filter((node) => !named.flat().includes(node));
-    return [{ groups: named.map((group, i) => (groups[i]?.includes('rest') === true ? [...group, ...rest] : group)) }];
+    const named = groups.map((group) => endpoints(group.filter((name) => name !== 'rest' && name !== OTHER_SERVERS)));
+    const unlisted = (nodes: readonly number[]): number[] => nodes.filter((node) => !named.flat().includes(node));
+
+    const servers = endpoints(['all', ...siteNames(ensemble.spec.network)]);
+    const clients = [...ensemble.clients, ...(ensemble.outside === null ? [] : [ensemble.outside])];
+    const everyone = [...new Set([...servers, ...clients.map(({ node }) => node)])];
+
+    const remainderOf = (group: readonly string[] = []): number[] => {
+      if (group.includes('rest')) return unlisted(everyone);
+      return group.includes(OTHER_SERVERS) ? unlisted(servers) : [];
+    };
+    return [{ groups: named.map((group, i) => [...group, ...remainderOf(groups[i])]) }];
   },
   toScriptValue: ({ groups }, nameOf, names) => {
     const named = groups.filter((group) => group.length > 0).map((group) => group.map(nameOf));

@@ -30,6 +30,10 @@ export const stallVerb = defineActionVerb({
       ),
       for: optionalField(DURATION_SHAPE, 'How long the stall lasts. Without it, the stall lasts until unstall.'),
       onlyLiving: optionalField(BOOLEAN_SHAPE, "Doesn't stall threads that start later."),
+      optional: optionalField(
+        BOOLEAN_SHAPE,
+        "Accepts a process that can't have this thread, which is otherwise refused.",
+      ),
     },
   },
   /**

@@ -1,6 +1,8 @@
 /** Schema of `zablab hunt --json`, and of hunt.json in a hunt's folder. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
+import { applyChanges, listChanges } from '../../scenario/former/meanings.ts';
+import { convertMeanings } from '../../scenario/former/stored-text.ts';
 import { defaultsToSimpleTiming, withSimpleTiming } from '../../scenario/timing.ts';
 import { runDifferenceJson } from '../explain/explain-json.ts';
 
@@ -253,7 +255,7 @@ export const savedHuntJson = huntJson
   })
   .transform(({ changedRunFailure, ...saved }): HuntJson => ({
     ...saved,
-    ...(defaultsToSimpleTiming(saved.version) && startWithSimpleTiming(saved)),
+    ...(defaultsToSimpleTiming(saved.version) && startWithSimpleTiming(convertStart(saved))),
     ...(changedRunFailure === 'no difference' && { changedRunFailure }),
     wallMsTotal: saved.wallMsTotal ?? saved.wallMs,
     found: saved.found.map((each) => ({ build: saved.version, ...each })),
@@ -264,6 +266,13 @@ function startWithSimpleTiming({ given, script }: HuntStart): HuntStart {
   return {
     given: given === null ? null : { timing: 'simple', ...given },
     ...(script !== undefined && { script: withSimpleTiming(script) }),
+  };
+}
+
+function convertStart({ given, script }: HuntStart): HuntStart {
+  return {
+    given: huntJson.shape.given.parse(applyChanges(given, listChanges(given))),
+    ...(script !== undefined && { script: convertMeanings(script) }),
   };
 }
 

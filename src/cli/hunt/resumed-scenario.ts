@@ -1,5 +1,8 @@
 /** A hunt resumes from what hunt.json holds, because a later version may rewrite a built-in scenario or a default. */
 
+import { predates } from '../../base/version.ts';
+import { MEANINGS_SINCE } from '../../scenario/former/meanings-version.ts';
+import { convertMeanings } from '../../scenario/former/stored-text.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
@@ -34,6 +37,12 @@ export function findSavedBase(
 export function withSavedTiming(text: string, saved: HuntJson | null): string {
   const start = saved?.script === undefined ? saved?.given : readPlainOrNull(saved.script);
   return valueAt(start, ['timing']) === 'simple' ? withSimpleTiming(text) : text;
+}
+
+/** Returns the scenario's text as it was meant when the saved hunt began. */
+export function withSavedMeanings(text: string, saved: HuntJson | null): string {
+  const isEarlier = saved?.chunks.some(({ build }) => predates(build, MEANINGS_SINCE)) === true;
+  return isEarlier ? convertMeanings(text) : text;
 }
 
 /** Whether a `--set` asks for another value than the script has under `options`. */

@@ -17,7 +17,7 @@ import { selectSetting } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
-import { findSavedBase, withSavedTiming } from './resumed-scenario.ts';
+import { findSavedBase, withSavedMeanings, withSavedTiming } from './resumed-scenario.ts';
 
 export interface HuntTarget {
   /** The scenario's name in the commands that the report suggests. */
@@ -52,7 +52,7 @@ export async function readHuntTarget(
   const selected = selectSetting(input, set);
   const target = await checkTarget(
     named,
-    { ...selected, text: withSavedTiming(selected.text, saved) },
+    { ...selected, text: withSavedTiming(withSavedMeanings(selected.text, saved), saved) },
     flags,
     terminal,
   );

@@ -14,6 +14,7 @@ import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
+import { findMeantRange } from '../../scenario/seed-range.ts';
 import { readScenarioYaml, type Variable } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
@@ -46,6 +47,12 @@ export function parseRunOptions(flags: RunFlags, link: RunLink | null): RunOptio
   const { seed, preset, mutate, bug = mutate, until, mode, invariant } = { ...link?.choices, ...flags };
   const blame = (key: keyof RunFlags, field: string = key): string => (key in flags ? flagName(key) : `link, ${field}`);
   if (seed === '') throw inputError(blame('seed'), "can't be empty. Use any string or number, such as 7.");
+
+  const range = flags.seed === undefined ? null : findMeantRange(flags.seed);
+  if (range !== null) {
+    throw inputError('--seed', `takes a single seed, but got "${seed}". For a range, use zablab run --seeds ${range}`);
+  }
+
   return {
     ...(seed === undefined ? {} : { seed }),
     ...(preset === undefined ? {} : { preset: parsePreset(preset, blame('preset')) }),

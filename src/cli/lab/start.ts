@@ -7,6 +7,7 @@ import { isLabSource, renameStarter } from '../../lab/application/files.ts';
 import { scenarioFiles, type LabFiles } from '../../lab/directory/define.ts';
 import { adaptHandout } from '../../lab/directory/handout.ts';
 import { withoutHiddenFiles, type LoadedLab } from '../../lab/directory/load.ts';
+import { GRADED_RUN } from '../../lab/graded-run.ts';
 import {
   submissionFileName,
   isApplicationLab,
@@ -175,7 +176,7 @@ function warnOfUnusedSchedules({ steps, schedules }: ProgramLab, terminal: Termi
 function assertSolvable({ name, files }: LoadedLab): void {
   for (const { file, text } of [...scenarioFiles(files, 'public'), ...scenarioFiles(files, 'hidden')]) {
     const path = join(name, file);
-    if (!runToEnd(openRun(parseScenario(withSimpleTiming(text), path))).ok) {
+    if (!runToEnd(openRun(parseScenario(withSimpleTiming(text), path), GRADED_RUN)).ok) {
       throw new InputError(
         wholeFileLocation(path),
         "this scenario fails even with ZooKeeper's own code. Check it with `zablab run`.",

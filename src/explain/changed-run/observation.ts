@@ -81,7 +81,7 @@ export function observeScenario(scenario: Scenario, options: RunOptions = {}): R
       ...observed,
       endUs: stop === 'time' ? Math.max(world.now, run.monitor.endsAt(false)) : world.now,
       violated: properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : [])),
-      failures: expectations.filter(({ ok }) => !ok).length,
+      failures: expectations.filter(({ ok, isUnfired }) => !ok && isUnfired !== true).length,
       isCrashed: false,
     };
   } catch (error) {

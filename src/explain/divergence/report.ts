@@ -94,7 +94,7 @@ function sideReport(side: RunAtDifference, changes: readonly string[]): Differen
     changes,
     servers: after.servers.map(({ node, name }) => ({ name, is: serverText(side, node) })),
     violated: result.properties.filter(({ status }) => status === 'violated').map(({ id }) => id),
-    failedExpectations: result.expectations.filter(({ ok }) => !ok).length,
+    failedExpectations: result.expectations.filter(({ ok, isUnfired }) => !ok && isUnfired !== true).length,
     events: result.events,
   };
 }

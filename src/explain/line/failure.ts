@@ -32,11 +32,13 @@ export function conditionTexts(line: ScriptLine): readonly string[] {
 }
 
 /**
- * The script's come first, since `expect` is about where it ends. A violation that didn't happen has no history, so
- * it's left out.
+ * The script's come first, since `expect` is about where it ends. A violation or a fault that didn't happen has no
+ * history, so it's left out.
  */
 export function listFailedLines(scenario: Scenario, results: readonly ExpectationResult[]): ExpectationResult[] {
-  const failed = results.filter(failsRun).map((result) => ({ result, entry: expectationAt(scenario, result.place) }));
+  const failed = results
+    .filter((result) => failsRun(result) && result.isUnfired !== true)
+    .map((result) => ({ result, entry: expectationAt(scenario, result.place) }));
   const inScript = failed.filter(({ entry }) => entry === undefined);
   return [...inScript, ...failed.filter(({ entry }) => entry !== undefined && !('violates' in entry))].map(
     ({ result }) => result,

@@ -21,7 +21,7 @@ export interface FailedCheck {
   readonly peers: readonly string[];
 }
 
-const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'failing'];
+const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'failing', 'rejection'];
 const INPUTS_MAX = 4;
 
 export function describeFailedCheck(evidence: ViolationEvidence): FailedCheck {

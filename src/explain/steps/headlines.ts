@@ -22,6 +22,7 @@ export const FAILED_START_LABELS: ViolationLabels = { headline: "A server can't 
 const APPLICATION_HEADLINES: Readonly<Record<ViolationFor<'I-APP'>['kind'], string>> = {
   assertion: 'The application failed an assertion',
   exception: "The application didn't handle an error",
+  rejection: "The application didn't handle a rejected promise",
   limit: "A program reached a limit of Zablab's sandbox",
   always: 'The application broke its own rule',
   'never-held': "The application's rule never held",

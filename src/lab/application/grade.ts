@@ -25,6 +25,7 @@ import { LAB_TEXT } from '../../text/labs.ts';
 import type { UnexplainedItem } from '../failure-steps.ts';
 import { describeSymptoms } from '../failure.ts';
 import type { GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
+import { GRADED_RUN } from '../graded-run.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
 import { collectClues, lastError, lastPrints, makeClues } from './clues.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
@@ -129,7 +130,7 @@ function findFirstFailure(lab: ApplicationLab, scenarios: readonly PublicScenari
 
 /** Runs a scenario that has its programs in it. Returns null if it passes. */
 export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario): Failure | null {
-  const run = openRun(parseScenario(text, file), { settles: false });
+  const run = openRun(parseScenario(text, file), GRADED_RUN);
   const names = makeNameLookup(run.ensemble);
   const clues = makeClues(submissionFileName(lab));
   let lineFailedAt: number | undefined;
@@ -184,6 +185,7 @@ function makeRunner({ file, text }: PublicScenario): SeedRunner {
     skipsLeases: true,
     skipsPremises: true,
     skipsFirstStart: true,
+    excusesLapses: true,
   });
 }
 

@@ -18,6 +18,7 @@ import { openRun } from '../../simulation/run-scenario.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode, Operation } from '../../zookeeper/server/protocol.ts';
 import type { PublicScenario } from '../grade.ts';
+import { GRADED_RUN } from '../graded-run.ts';
 
 /** A write in the run without an added fault. */
 interface Write {
@@ -89,7 +90,7 @@ function selectorOf({ process, skip }: Write): PlainMapping {
 
 /** Returns the writes of the programs that allow faults. */
 function listWrites(scenario: Scenario): Write[] {
-  const run = openRun(scenario, { settles: false });
+  const run = openRun(scenario, GRADED_RUN);
   const processes = listProcesses(run.ensemble).filter((process) =>
     FAULTS.some(({ kind }) => allowsFault(process, kind)),
   );

@@ -15,6 +15,7 @@ import type { SequenceOperation } from '../../zookeeper/client/items.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode, Operation } from '../../zookeeper/server/protocol.ts';
 import { isStudentError } from '../check-answers.ts';
+import { GRADED_RUN } from '../graded-run.ts';
 import type { Submission } from '../submission.ts';
 
 interface Moment {
@@ -60,7 +61,7 @@ export function playLock(
   onEnd?: (call: LockCall, run: Run) => void,
 ): PlayedRun {
   const code = submission === null ? {} : { mutations: [submission.mutation] };
-  const run = openRun(parseScenario(withSimpleTiming(text), file), { ...code, settles: false });
+  const run = openRun(parseScenario(withSimpleTiming(text), file), { ...code, ...GRADED_RUN });
   const calls: LockCall[] = [];
   const simulation = openSimulation(run, ({ world }) => {
     if (world.record.notes.length > 0) recordCalls(run, world, calls, onEnd);

@@ -8,7 +8,7 @@ import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { programStateAt, waitingLineAt } from '../../ensemble/with-program.ts';
 import type { FailureKind, SourceLine } from '../../programs/program.ts';
-import { atLine, describeProgramFailure } from '../../text/narration/programs.ts';
+import { atLine, describeProgramFailure, describeProgramWarning } from '../../text/narration/programs.ts';
 import { followRecovery, isUnderway, makeRecovery, type Recovery } from '../causes/recovery.ts';
 import type { CheckState } from '../check-state.ts';
 import type { Checker } from '../checker.ts';
@@ -32,17 +32,19 @@ type RuleStates = (boolean | undefined)[];
 interface Memory {
   readonly states: RuleStates;
   readonly recovery: Recovery;
+  /** The rejected promises that nothing has handled yet, oldest first. */
+  rejections: readonly ProgramFailure['operands'][];
 }
 
 const MEMORY: PropertyMemory<Memory> = {
-  make: () => ({ states: [], recovery: makeRecovery() }),
-  copy: ({ states, recovery }) => ({ states: states.slice(), recovery: { ...recovery } }),
+  make: () => ({ states: [], recovery: makeRecovery(), rejections: [] }),
+  copy: ({ states, recovery, rejections }) => ({ states: states.slice(), recovery: { ...recovery }, rejections }),
   key: ({ states }) => states.join(),
 };
 
 interface ProgramFailure {
   readonly property: 'I-APP';
-  readonly kind: FailureKind;
+  readonly kind: FailureKind | 'rejection';
   readonly operands: {
     readonly client: string;
     readonly node: number;
@@ -73,7 +75,7 @@ export const applicationInvariant = defineInvariant({
     "no program fails an assertion or lets an error escape, the scenario's always and eventually conditions hold, and requests succeed again after a recovery",
   exercisedBy: 'a program starts, or a condition holds',
   memory: MEMORY,
-  types: ['program-started', 'program-failed'],
+  types: ['program-started', 'program-failed', 'program-warned'],
   onNote: checkProgram,
   onEvent: checkEvent,
   atEnd: checkEnd,
@@ -123,14 +125,34 @@ function stuckLine(ensemble: Ensemble, node: number): SourceLine | null {
 }
 
 function checkProgram(
-  { ghost, counts }: CheckState,
+  { ghost, counts, allowsRejections }: CheckState,
   note: EventNote,
   { node }: NoteOrigin,
+  memory: Memory,
 ): ApplicationViolation | null {
   counts['I-APP'] += 1;
-  if (note.type !== 'program-failed') return null;
-  const { kind, message, place } = note;
-  return { property: 'I-APP', kind, operands: { client: ghost.clients[node]?.name ?? '', node, message, place } };
+  if (note.type !== 'program-failed' && note.type !== 'program-warned') return null;
+
+  const operands = { client: ghost.clients[node]?.name ?? '', node, message: note.message, place: note.place };
+  if (note.type === 'program-failed') return { property: 'I-APP', kind: note.kind, operands };
+
+  if (note.cause === 'rejection' && !allowsRejections) followRejection(memory, operands, note.isWithdrawn);
+  return null;
+}
+
+/** A program may await a promise long after it was rejected, so only the run's end decides. */
+function followRejection(memory: Memory, rejection: ProgramFailure['operands'], isHandled: boolean): void {
+  const { rejections } = memory;
+  if (!isHandled) {
+    memory.rejections = [...rejections, rejection];
+    return;
+  }
+
+  const handled = rejections.findLast(
+    ({ node, message, place }) =>
+      node === rejection.node && message === rejection.message && atLine(place) === atLine(rejection.place),
+  );
+  memory.rejections = rejections.filter((each) => each !== handled);
 }
 
 function checkAlways(
@@ -156,7 +178,7 @@ function checkAlways(
 function checkEnd(
   { rules, counts }: CheckState,
   _at: number,
-  { states, recovery }: Memory,
+  { states, recovery, rejections: [rejection] }: Memory,
   ensemble: Ensemble | null,
 ): ApplicationViolation | null {
   if (ensemble === null || isUnderway(recovery) || recovery.phase === 'abandoned') return null;
@@ -165,7 +187,8 @@ function checkEnd(
     if (rule.kind === 'always' && states[i] === undefined) return broken('never-held', rule, ensemble);
     if (rule.kind === 'eventually' && !rule.holds(ensemble)) return broken('eventually', rule, ensemble);
   }
-  return null;
+
+  return rejection === undefined ? null : { property: 'I-APP', kind: 'rejection', operands: rejection };
 }
 
 function broken(kind: BrokenRule['kind'], rule: ApplicationRule, ensemble: Ensemble): BrokenRule {
@@ -184,6 +207,8 @@ function describe({ kind, operands }: ApplicationViolation): string {
       return `${operands.client}'s request of ${operands.message}${atLine(operands.place)}, ${sinceFaults(operands.afterUs)}`;
     case 'stuck':
       return `${operands.client} was completing no requests in measure()${operands.place === null ? '' : ` and waiting${atLine(operands.place)}`}, ${sinceFaults(operands.afterUs)}`;
+    case 'rejection':
+      return `${operands.client} ${describeProgramWarning({ ...operands, cause: kind })}`;
     default:
       return `${operands.client} ${describeProgramFailure(kind, operands.message, operands.place)}`;
   }

@@ -1,5 +1,7 @@
 /** Reads and writes links (src/scenario/link.ts), using the compression streams that browsers and Node share. */
 
+import { predates } from '../../base/version.ts';
+import { MEANINGS_SINCE } from '../former/meanings-version.ts';
 import {
   formatLinkFragment,
   completeLink,
@@ -30,7 +32,16 @@ export async function readFragment(fragment: string): Promise<DecodedLink | null
     text: 'packed' in scenario ? await unpack(scenario.packed, 'text', isChanged) : null,
     clicks: clicks === null ? null : await unpack(clicks, 'clicks', isChanged),
   });
-  return { link, isChanged, unknownFields };
+  return { link: await convertIfEarlier(link), isChanged, unknownFields };
+}
+
+/** The conversion is loaded on demand, because it needs the scenario's parser. */
+async function convertIfEarlier(link: RunLink): Promise<RunLink> {
+  const hasLines = 'text' in link.scenario || link.clicks.length > 0;
+  if (!hasLines || !predates(link.engine, MEANINGS_SINCE)) return link;
+
+  const { convertStoredLink } = await import('../former/stored-text.ts');
+  return convertStoredLink(link);
 }
 
 export async function writeFragment(link: RunLink): Promise<string> {

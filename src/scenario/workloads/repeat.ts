@@ -8,7 +8,7 @@ import { inputErrorAt } from '../error-with-fix.ts';
 import { describeFoundValue } from '../input-error.ts';
 import { actorKey } from '../modifiers.ts';
 import { booleanSchema } from '../scalars.ts';
-import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../yaml-text.ts';
+import { isRecord, valueAt, withValueAt, type ParsedYaml, type YamlPath } from '../yaml-text.ts';
 
 /** One line of the unrolled script. In `yaml`, the line at `path` has its values in place of `$it`. */
 export interface UnrolledLine {
@@ -203,10 +203,4 @@ function substitute(value: unknown, it: string, names: ScriptNames): unknown {
       isInner && key === 'do' ? each : substitute(each, it, names),
     ]),
   );
-}
-
-function withValueAt(plain: unknown, [key, ...rest]: YamlPath, value: unknown): unknown {
-  if (key === undefined) return value;
-  const inner = withValueAt(valueAt(plain, [key]), rest, value);
-  return Array.isArray(plain) ? plain.with(Number(key), inner) : { ...(isRecord(plain) ? plain : {}), [key]: inner };
 }

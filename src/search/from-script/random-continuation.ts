@@ -10,7 +10,7 @@ import { currentPropertyReports, finalPropertyReports } from '../../properties/c
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { checksProgress, isApplication } from '../../simulation/application-rules.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
-import { describeOpenWarning, warningKey } from '../../simulation/warnings/program-warnings.ts';
+import { describeOpenWarning, listProgramWarnings, warningKey } from '../../simulation/warnings/program-warnings.ts';
 import { unmatchedTermWarning } from '../../simulation/warnings/unmatched-terms.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
 import { EVENTS_MAX, type RunSummary } from '../hunt/observations.ts';
@@ -83,13 +83,14 @@ function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: 
 }
 
 /** Returns undefined for a run without programs. */
-function collectFindings({ ensemble, monitor }: ScenarioSimulation): ProgramFindings | undefined {
+function collectFindings(simulation: ScenarioSimulation): ProgramFindings | undefined {
+  const { ensemble, monitor } = simulation;
   const programs = new Set(
     ensemble.spec.clients.flatMap(({ program }) => (program === undefined ? [] : [program.files])),
   );
   if (programs.size === 0) return undefined;
 
-  const { reachedAssertions, programWarnings, unmatchedTerms } = monitor.outcome.account;
+  const { reachedAssertions, unmatchedTerms } = monitor.outcome.account;
   const unmatched = unmatchedTerms
     .filter(({ isInRule }) => isInRule === true)
     .map((term) => ({
@@ -102,7 +103,10 @@ function collectFindings({ ensemble, monitor }: ScenarioSimulation): ProgramFind
     .map(sourceLineText);
   return {
     unreached: [...new Set(assertions)].filter((line) => !reachedAssertions.includes(line)),
-    warnings: programWarnings.map((each) => ({ key: warningKey(each), text: describeOpenWarning(each) })),
+    warnings: listProgramWarnings(simulation, true).map((each) => ({
+      key: warningKey(each),
+      text: describeOpenWarning(each),
+    })),
     ...(unmatched.length > 0 && { unmatched }),
   };
 }

@@ -89,11 +89,12 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
 }
 
 export function scriptRunOptions(scenario: Scenario, settings: HuntSettings) {
-  const { properties, without } = settings;
+  const { properties, without, excusesLapses = false } = settings;
   const bugs = selectedMutations(settings).map(({ id }) => id);
   // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
   const { preset, mutations } = without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
-  return { preset, mutations, check: properties.length > 0 ? properties : scriptHuntProperties(scenario, settings) };
+  const check = properties.length > 0 ? properties : scriptHuntProperties(scenario, settings);
+  return { preset, mutations, check, excusesLapses };
 }
 
 function counterexampleDocument(

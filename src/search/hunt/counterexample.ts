@@ -59,7 +59,7 @@ export function runWithoutFailedLines(head: { readonly script: readonly RawScrip
 
 function runDocument(document: Readonly<Record<string, unknown>>) {
   const scenario = parseScenario(formatScenarioYaml(document), 'found');
-  const { properties, traceHash, expectations } = runToEnd(openRun(scenario));
+  const { properties, traceHash, expectations } = runToEnd(openRun(scenario, { excusesLapses: true }));
   const lineAt = new Map(scenario.lines.map(({ place }, i) => [place.line, i]));
   return {
     properties,

@@ -57,7 +57,8 @@ export function runVariant(
   const { expectations, unexpected } = runToEnd(run, ({ world }) => onEvent(world));
   const ownOffset = (place: SourceLocation): number | null => originalOffset(offsetAt(text, place), insertions);
   const added = scenario.lines.filter(({ place, verb }) => verb !== 'wait' && ownOffset(place) === null);
-  const unmet = expectations.filter(failsRun);
+  // The change may keep the script's own fault from firing, which breaks nothing.
+  const unmet = expectations.filter((each) => failsRun(each) && each.isUnfired !== true);
   if (added.some((line) => !effective.has(line)) || unmet.some(({ place }) => ownOffset(place) === null)) {
     return { text, status: 'not-injected', failures: [], uncheckedErrors: [] };
   }

@@ -3,6 +3,7 @@
 import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { isUp } from '../../actions/server-ref.ts';
+import { OTHER_SERVERS } from '../../actions/verbs/partition.ts';
 import { assert } from '../../base/assert.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { joinFirstFew } from '../../base/english.ts';
@@ -13,7 +14,7 @@ import { hasEditedSettings } from '../../ensemble/server-program.ts';
 import { unknownPeerFailure } from '../../programs/calls.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { atLine } from '../../text/narration/programs.ts';
-import { scenarioClients, scenarioServers } from '../ensemble-spec.ts';
+import { scenarioClients } from '../ensemble-spec.ts';
 import type { RunWarning } from './warning.ts';
 
 function clientOfEvent({ document }: Scenario, { clients, world }: Ensemble) {
@@ -76,34 +77,24 @@ export function strandedWarning(ensemble: Ensemble, line: ScriptLine, action: Ac
     .map(({ name }) => name);
   if (names.length === 0) return null;
 
-  const groups = line.value.map((group) => `[${group.join(', ')}]`);
-  const dropped = line.value.findIndex((group) => group.includes('rest'));
-  const text = `the partition leaves out ${joinFirstFew(names)}, who can't reach any server. List every client in a group, or write "partition: [${groups.toSpliced(dropped, 1).join(', ')}]" to keep them with ${groups.at(dropped)}`;
+  // It keeps them out on purpose.
+  if (line.value.flat().includes(OTHER_SERVERS)) return null;
+
+  const text = `the partition leaves out ${joinFirstFew(names)}, who can't reach any server. List every client in a group, or add "rest" to one`;
   return { kind: 'left-out', text, place: line.place };
 }
 
-/** A client that has `servers` tries them in the ensemble's order. Setting `shuffle` either way turns this off. */
-export function serverOrderWarnings({ document, placeOf }: Scenario): RunWarning[] {
+/** A group that has `servers` doesn't spread over them. Setting `shuffle` either way turns this off. */
+export function crowdedServerWarnings({ document, placeOf }: Scenario): RunWarning[] {
   if (document.clients?.some(({ servers }) => servers !== undefined) !== true) return [];
-  const order = scenarioServers(document).map(({ name }) => name);
-  return scenarioClients(document).flatMap(({ name, group, servers }, i, all): RunWarning[] => {
+
+  return scenarioClients(document).flatMap(({ group, servers: [first, second] }, i, all): RunWarning[] => {
     const client = document.clients?.[i];
-    const [first, second] = order.filter((each) => servers.includes(each));
-    if (client === undefined || client.shuffle !== undefined || second === undefined) return [];
-
     const isCrowd = group !== undefined && all[i + 1]?.group === group;
-    if (!isCrowd && servers.find((each) => order.includes(each)) === first) return [];
+    if (client === undefined || client.shuffle !== undefined || second === undefined || !isCrowd) return [];
 
-    const what = isCrowd
-      ? `every client of ${group} tries ${first} first`
-      : `${name} tries ${first} first, whatever the order of its "servers"`;
-    return [
-      {
-        kind: 'misread',
-        text: `${what}. To pick at random as the Java client does, add "shuffle: true"`,
-        place: placeOf(['clients', client.entry, 'servers']),
-      },
-    ];
+    const text = `every client of ${group} tries ${first} first. To pick at random as the Java client does, add "shuffle: true"`;
+    return [{ kind: 'misread', text, place: placeOf(['clients', client.entry, 'servers']) }];
   });
 }
 

@@ -1,11 +1,8 @@
 /** Decides a run's warnings, for every interface. */
 
-import { actionToScriptLine } from '../../actions/line.ts';
 import { serverProgramOf } from '../../ensemble/server-program.ts';
-import type { World } from '../../kernel/world.ts';
 import { describeAssumedReleases } from '../../mutations/releases.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
-import { formatInlineValue } from '../../scenario/inline-value.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { expectedViolations, measurementsAt } from '../outcome.ts';
 import { listNamedReleases } from '../releases.ts';
@@ -18,23 +15,21 @@ import { cutShortWarnings, unsettledWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings, withoutExplained } from './figure-warnings.ts';
 import { differingListsWarnings } from './member-warnings.ts';
 import { finalMisleadingPassWarnings } from './misleading-passes.ts';
-import { misreadSeed } from './misread-values.ts';
 import { interruptedMoveWarning } from './missed-moves.ts';
 import { misspentFaultWarnings } from './misspent-faults.ts';
-import { describeNearMisses } from './near-misses.ts';
 import { otherVersionWarnings } from './other-version.ts';
-import { describeOpenWarning } from './program-warnings.ts';
-import { isRepeat, type ArmedRule } from './script-account.ts';
+import { describeOpenWarning, listProgramWarnings } from './program-warnings.ts';
+import { isRepeat } from './script-account.ts';
 import { exitWarnings } from './server-exits.ts';
-import { adviseOnUnfired } from './unmatchable-faults.ts';
+import { listUnfiredFaults } from './unfired-faults.ts';
 import { unmatchedTermWarning } from './unmatched-terms.ts';
 import { compareWarnings, NO_PLACE, programWarning, type RunWarning } from './warning.ts';
 
 /** Returns them in the order of the file. Until the run `isOver`, it leaves out whatever could still happen. */
 export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: boolean): RunWarning[] {
-  const { scenario, seed } = run;
+  const { scenario } = run;
   const { account, decided } = simulation.monitor.outcome;
-  const inPrograms = account.programWarnings.map(describeOpenWarning).map(programWarning);
+  const inPrograms = listProgramWarnings(simulation, isOver).map(describeOpenWarning).map(programWarning);
   const assumed = [...otherVersionWarnings(run, simulation, isOver), ...assumedReleaseWarnings(run, simulation)];
 
   // Even a staged run mustn't pass for something that real servers would do.
@@ -56,7 +51,7 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
         ...inChecks,
       ];
 
-  const found = [...assumed, ...misreadSeed(scenario, seed), ...account.misread, ...happened, ...exits, ...inPrograms];
+  const found = [...assumed, ...account.misread, ...happened, ...exits, ...inPrograms];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
   for (const warning of found) {
@@ -107,36 +102,14 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
   ];
 }
 
-function unfiredFaults({ lines }: Scenario, { ensemble: { world }, monitor }: ScenarioSimulation): RunWarning[] {
-  const { unfired } = monitor.outcome.account;
-  const faults = new Map(unfired.map((rule) => [rule.source, rule]));
-  return [...faults.values()].map((rule) => {
-    const { line, flaw, action, source, idleLine } = rule;
-    const misses = unfired.flatMap((each) => (each.source === source ? each.nearMisses : []));
-    const needsAdvice = line !== null && flaw === null && action.type === 'message-rule' && action.action !== 'reset';
-    const idle =
-      idleLine === undefined
-        ? null
-        : `Meanwhile, "${idleLine.text}" changed nothing, because that was already the case`;
-
-    const advice = needsAdvice
-      ? (adviseOnUnfired(lines, line) ?? describeNearMisses(misses, action.match) ?? idle)
-      : null;
-    const text = describeUnfiredRule(rule, world) + (advice === null ? '' : `. ${advice}`);
-    return { kind: 'never-fired', text, place: line?.place ?? NO_PLACE };
-  });
-}
-
-export function describeUnfiredRule({ line, action, isCleared, flaw }: ArmedRule, world: World): string {
-  const text =
-    line?.text ??
-    formatInlineValue(
-      actionToScriptLine(
-        action,
-        world.nodes.map(({ name }) => name),
-      ),
-    ).slice(2, -2);
-  const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
-  const why = `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
-  return `"${text}" never fired, because ${flaw ?? why}`;
+/** A script's own fault fails the run instead, unless the run excuses that. */
+function unfiredFaults(scenario: Scenario, { ensemble: { world }, monitor }: ScenarioSimulation): RunWarning[] {
+  const { account, excusesLapses } = monitor.outcome;
+  return listUnfiredFaults(scenario, account, world)
+    .filter(({ line }) => line === null || excusesLapses)
+    .map(({ line, text, advice }) => ({
+      kind: 'never-fired',
+      text: advice === null ? text : `${text}. ${advice}`,
+      place: line?.place ?? NO_PLACE,
+    }));
 }

@@ -11,14 +11,10 @@ import { programFilesOf } from '../../scenario/programs/client-programs.ts';
 import { adviseOnExpectedResult } from '../../scenario/result-match.ts';
 import { readScenarioYaml, type ScenarioYaml } from '../../scenario/variables.ts';
 import { isRecord, siblingPath, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
-import { NO_PLACE, type RunWarning } from './warning.ts';
+import type { RunWarning } from './warning.ts';
 
 /** A number with commas, such as 1,000, where commas separate a list's entries. In `100,200,300`, they're meant to. */
 const SPLIT_NUMBER = /(?<![\w.,"'])(?:\d{1,3}(?:,\d{3})*,0\d\d|\d,\d{3})(?:,\d{3})*(?!\d|,\d)|(?<=,)\d{1,3}(?:,000)+/;
-/** Words that ask for a loop without an end, which `repeat` doesn't have. */
-const ENDLESS = /\b(?:forever|always|endless(?:ly)?|indefinitely|infinite(?:ly)?|infinity|inf|unlimited)\b/i;
-/** Keys whose values are far below a minute. */
-const SHORT_TIMES: readonly unknown[] = ['latency', 'between', 'fsync', 'tickTime', 'retransmit', 'connectDelay'];
 
 const misread = (text: string, place: SourceLocation): RunWarning => ({ kind: 'misread', text, place });
 
@@ -31,22 +27,6 @@ export function misreadValues(scenario: Scenario): RunWarning[] {
     ...unusedOptions(scenario),
     ...truthyOptions(scenario),
   ];
-}
-
-/** Returns the range that a seed such as `1..20`, `1-20`, or `1,2,3` looks like; null for an ordinary seed. */
-export function findMeantRange(seed: string): { readonly first: number; readonly last: number } | null {
-  const [, first, last] = /^(\d+)(?: *(?:\.{2,3}|-) *|(?:, *\d+)*, *)([1-9]\d*)$/.exec(seed) ?? [];
-  return Number(first) < Number(last) ? { first: Number(first), last: Number(last) } : null;
-}
-
-export function misreadSeed({ document, placeOf }: Scenario, seed: string): RunWarning[] {
-  const range = findMeantRange(seed);
-  if (range === null) return [];
-
-  const { first, last } = range;
-  const isInFile = document.seed === seed;
-  const text = `"${seed}" is a single seed, so there was only one run. For a range, use "${isInFile ? 'seeds:' : '--seeds'} ${first}..${last}"`;
-  return [misread(text, isInFile ? placeOf(['seed']) : NO_PLACE)];
 }
 
 function unreplacedVariables({ lines, source }: Scenario): RunWarning[] {
@@ -118,10 +98,6 @@ export function listWrittenConditions({
 function misreadConditions(scenario: Scenario): RunWarning[] {
   const { lines } = scenario;
   return listWrittenConditions(scenario).flatMap(({ text, place }) => {
-    if (/^(?:not )?0 of /.test(text)) {
-      return misread('"0 of" means at least 0, which is always true. Write "exactly 0 of"', place);
-    }
-
     const [, role] = /^(?:not )?[\w-]+ is (?:not )?(follower|observer)$/.exec(text) ?? [];
     if (role !== undefined) {
       return misread(
@@ -170,21 +146,11 @@ function truthyOptions({ document, placeOf }: Scenario): RunWarning[] {
 /** The parsed scenario no longer shows how these values were written. Few files need the second reading. */
 function misreadText({ source, file, lines }: Scenario): RunWarning[] {
   const added = addedServerNames(lines);
-  if (!/\d,\d{3}|\dm\b/.test(source) && !ENDLESS.test(source) && !(added.length > 0 && source.includes('repeat'))) {
-    return [];
-  }
+  if (!/\d,\d{3}/.test(source) && !(added.length > 0 && source.includes('repeat'))) return [];
 
   const yaml = readScenarioYaml(source, file);
   const visit = (value: unknown, path: YamlPath): RunWarning[] => {
     if (path.at(-1) === 'repeat') {
-      if (typeof value === 'string' && ENDLESS.exec(value)?.[0] === value) {
-        return [
-          misread(
-            `"repeat: ${value}" ran once, with "${value}" as $it. Give a count, such as "repeat: 100"`,
-            yaml.placeOf(path),
-          ),
-        ];
-      }
       const earlier = addedServerNames(lines.filter((line) => Number(line.path[1]) < Number(path[1])));
       if (earlier.length === 0 || !/^(?:all|voters|observers)$/.test(String(value))) {
         return splitNumbers(source, yaml, path);
@@ -204,12 +170,7 @@ function misreadText({ source, file, lines }: Scenario): RunWarning[] {
       );
     }
 
-    const [, amount] = /(?:^|\.\.|below |above )(\d+(?:\.\d+)?)m$/.exec(String(value)) ?? [];
-    const isShort =
-      Number(amount) >= 100 || / p\d\d /.test(String(value)) || path.some((key) => SHORT_TIMES.includes(key));
-    return amount !== undefined && isShort
-      ? [misread(`${amount}m means minutes. Write ${amount}ms or ${amount}min`, yaml.placeOf(path))]
-      : [];
+    return [];
   };
 
   return [...misreadVariables(source, yaml), ...visit(yaml.plain, [])];

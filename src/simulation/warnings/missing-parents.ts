@@ -10,10 +10,11 @@ import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { createdPaths } from '../../scenario/paths.ts';
 import type { ClientState } from '../../zookeeper/client/client-state.ts';
 import { quoteWord } from '../../zookeeper/client/zkcli-words.ts';
+import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { parentOf } from '../../zookeeper/server/tree/path.ts';
 
-type Reply = Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }>;
+export type Reply = Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }>;
 
 interface MissingParent {
   /** Completes "because". */
@@ -74,6 +75,23 @@ export function findMissingParent(
   return { reason, advice: `Add ${joinWithAnd(added.map((text) => `"${text}"`))} before it`, added };
 }
 
+/** Returns the znode that a write which got NONODE needed: its own, or for a create, its parent. Null for a read. */
+export function findWrittenZnode({ world }: Ensemble, reply: Reply): string | null {
+  const { needed } = findNeededPath(reply, peek(world.parts, clientRefAt(world, world.record.node)));
+  if (needed !== null) return needed;
+  if (reply.type === 'client-sequence-done') return reply.command.op === 'deleteall' ? reply.command.path : null;
+
+  const { operations, index } = findFailedOperation(reply);
+  const failed = operations[index];
+  return failed !== undefined && isWrite(failed) && failed.op !== 'check' && 'path' in failed ? failed.path : null;
+}
+
+function findFailedOperation({ operation, result }: Extract<Reply, { readonly type: 'client-returned' }>) {
+  const operations = operation.op === 'multi' ? operation.ops : [operation];
+  const index = result?.op === 'multi' ? result.results.findIndex(({ error }) => error === 'NONODE') : 0;
+  return { operations, index };
+}
+
 /** `created` lists what the same multi would have created first. */
 function findNeededPath(
   reply: Reply,
@@ -87,9 +105,7 @@ function findNeededPath(
     return { needed: RECIPES_WITH_PARENT.includes(command.op) ? command.path : null, created: [] };
   }
 
-  const { operation, result } = reply;
-  const operations = operation.op === 'multi' ? operation.ops : [operation];
-  const index = result?.op === 'multi' ? result.results.findIndex(({ error }) => error === 'NONODE') : 0;
+  const { operations, index } = findFailedOperation(reply);
   const paths = operations.map((each) => ('mode' in each && 'acl' in each ? each.path : null));
   const failed = paths[index] ?? null;
   return {

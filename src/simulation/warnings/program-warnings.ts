@@ -3,6 +3,7 @@
 import type { ProgramNote } from '../../programs/note.ts';
 import type { ProgramWarning } from '../../programs/program.ts';
 import { atLine, describeProgramWarning } from '../../text/narration/programs.ts';
+import type { ScenarioSimulation } from '../scenario-checker.ts';
 
 export interface OpenWarning extends ProgramWarning {
   /** A client's group, or else its name. */
@@ -22,6 +23,13 @@ export function followProgramWarnings(
   return open
     .map((each) => (each === known ? { ...each, count: each.count + (isWithdrawn ? -1 : 1) } : each))
     .filter(({ count }) => count > 0);
+}
+
+/** An unhandled rejection violates I-APP when the run `isOver`, unless something else has violated it already. */
+export function listProgramWarnings({ monitor }: ScenarioSimulation, isOver: boolean): readonly OpenWarning[] {
+  const { programWarnings } = monitor.outcome.account;
+  const isViolation = isOver && !monitor.checker.violations.some(({ property }) => property === 'I-APP');
+  return isViolation ? programWarnings.filter(({ cause }) => cause !== 'rejection') : programWarnings;
 }
 
 /** Leaves out the message, which may contain data. */

@@ -29,12 +29,11 @@ import {
   withoutOldTimeout,
   changedTimeoutWarning,
   groupOfEvent,
-  serverOrderWarnings,
+  crowdedServerWarnings,
   strandedWarning,
   unknownPeerWarning,
   waitForClients,
 } from './client-warnings.ts';
-import { copiedFaultWarning } from './copied-fault.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
 import { misreadValues } from './misread-values.ts';
@@ -129,7 +128,7 @@ const ENDED_FAULTS: Readonly<Record<string, readonly string[]>> = {
 
 export function makeScriptAccount(scenario: Scenario): ScriptAccount {
   return {
-    misread: [...misreadValues(scenario), ...misspelledPathWarnings(scenario), ...serverOrderWarnings(scenario)],
+    misread: [...misreadValues(scenario), ...misspelledPathWarnings(scenario), ...crowdedServerWarnings(scenario)],
     script: null,
     current: null,
     previous: null,
@@ -258,7 +257,6 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
 
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
-    warn(account, copiedFaultWarning(world, current.line, note));
     account.shortChaos ??= shortChaosWarning(ensemble, current.line, note.action);
     account.moves = followMoveLines(scenario, account.moves, current.line, note);
     account.current = { ...current, acted: [...current.acted, note] };

@@ -6,7 +6,7 @@ import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { YamlPath } from '../../scenario/yaml-text.ts';
 
 export type WarningKind =
-  /** Only in the library, where a failed line doesn't fail the test. */
+  /** Only in the library, for a check that failed after a random fault. */
   | 'failed'
   | 'never-fired'
   | 'no-effect'

@@ -7,7 +7,7 @@ import { newFolder } from '../../support/folder.ts';
 
 const SOURCE = `export function app(zk) {
   zk.assert(true);
-  zk.sleep(1).then(() => zk.assert(typo));
+  zk.measure('work', () => zk.assert(typo)).catch(() => {});
   setTimeout(() => zk.assert(true), 8000);
 }`;
 
@@ -20,11 +20,24 @@ test('a clean hunt gives warnings and unreached assertions, also when it is merg
   ]) {
     const result = await zablab(['hunt', ...args], UNINTERRUPTED);
     expect(result.code).toBe(0);
-    expect(result.out).toContain("Progress wasn't checked");
     expect(result.out).toContain(
-      'No run reached the assertion at app.ts:3.\nWarning: app had an unhandled rejection at app.ts:3',
+      'No run reached the assertion at app.ts:3.\nWarning: app had an error in a measured request at app.ts:3',
     );
   }
+});
+
+test('a hunt finds an unhandled rejection, and says when it has not checked progress', async () => {
+  const hunt = (body: string) =>
+    zablab(['hunt', '-', '--runs', '1', '--jobs', '1', '--out', newFolder()], {
+      ...UNINTERRUPTED,
+      stdin: scenarioWith(`export function app(zk) { ${body} }`),
+    });
+
+  expect(await hunt('zk.sleep(1).then(() => typo);')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('unhandled rejection'),
+  });
+  expect((await hunt('')).out).toContain("Progress wasn't checked");
 });
 
 test.for([

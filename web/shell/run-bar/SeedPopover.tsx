@@ -1,6 +1,7 @@
 /** Shows the seed, and runs the scenario again with another one. */
 import type { ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
+import { findMeantRange } from '../../../src/scenario/seed-range.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { changeSeed, randomSeed } from '../../run/compare.ts';
@@ -27,6 +28,7 @@ export function SeedPopover({ seed }: { readonly seed: string }): ReactElement {
           initial={seed}
           maxLength={SEED_MAX}
           submit={RUN_BAR_TEXT.applySeed}
+          validate={(text) => (findMeantRange(text) === null ? null : RUN_BAR_TEXT.seedRange)}
           onSubmit={choose}
         >
           <Button icon="dice" label={RUN_BAR_TEXT.randomSeed} onPress={() => choose(randomSeed())} />

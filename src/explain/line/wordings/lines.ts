@@ -11,7 +11,7 @@ export interface RunLimit {
 
 export function describeRunLimit({ untilUs, defaultUs }: RunLimit): string {
   return untilUs === null
-    ? `a run lasts at most ${timeSpanText(defaultUs)}`
+    ? `a run without \`until\` lasts at most ${timeSpanText(defaultUs)}`
     : `\`until\` limits the run to ${timeSpanText(untilUs)}`;
 }
 

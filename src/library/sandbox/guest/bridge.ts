@@ -1,5 +1,5 @@
 /** Calls to the host, and the conversions that they need. */
-import { guest, type Callback } from './state.ts';
+import type { Callback } from './state.ts';
 
 declare const host: (json: string) => string;
 declare const toBuffer: (json: string) => ArrayBuffer;
@@ -52,11 +52,7 @@ export const fieldOf = (error: unknown, field: 'stack' | 'code'): unknown => (er
 export const crash = (error: unknown): unknown => ask('fail', ['exception', show(error)], String(fieldOf(error, 'stack')));
 
 /** Returns the number by which the warning can be withdrawn. */
-export const warn = (cause: string, error: unknown): string => {
-  if (error === guest.turn.warnedOf && error !== undefined) return '';
-  if (cause === 'measure') guest.turn.warnedOf = error;
-  return String(ask('warn', [cause, show(error)], String(fieldOf(error, 'stack'))));
-};
+export const warn = (cause: string, error: unknown): string => String(ask('warn', [cause, show(error)], String(fieldOf(error, 'stack'))));
 
 export const misuse = (message: string): never => {
   const error = new TypeError(message);

@@ -20,7 +20,6 @@ export interface Wait {
 export interface Turn {
   lastWait?: Wait;
   lastPromise?: Promise<unknown> | null;
-  warnedOf?: unknown;
   hasWatched?: boolean;
 }
 

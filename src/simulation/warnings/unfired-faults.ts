@@ -1,0 +1,48 @@
+/** Says why a fault on packets never fired. */
+
+import { actionToScriptLine } from '../../actions/line.ts';
+import type { World } from '../../kernel/world.ts';
+import { formatInlineValue } from '../../scenario/inline-value.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { describeNearMisses } from './near-misses.ts';
+import type { ArmedRule, ArmedRules } from './script-account.ts';
+import { adviseOnUnfired } from './unmatchable-faults.ts';
+
+interface UnfiredFault {
+  /** Null for a fault from outside the script. */
+  readonly line: ScriptLine | null;
+  /** The whole sentence, which names the fault. */
+  readonly text: string;
+  /** Completes "because". */
+  readonly reason: string;
+  readonly advice: string | null;
+}
+
+export function listUnfiredFaults({ lines }: Scenario, { unfired }: ArmedRules, world: World): UnfiredFault[] {
+  const faults = new Map(unfired.map((rule) => [rule.source, rule]));
+  return [...faults.values()].map((rule) => {
+    const { line, flaw, action, source, idleLine } = rule;
+    const misses = unfired.flatMap((each) => (each.source === source ? each.nearMisses : []));
+    const needsAdvice = line !== null && flaw === null && action.type === 'message-rule' && action.action !== 'reset';
+    const idle =
+      idleLine === undefined
+        ? null
+        : `Meanwhile, "${idleLine.text}" changed nothing, because that was already the case`;
+
+    const advice = needsAdvice
+      ? (adviseOnUnfired(lines, line) ?? describeNearMisses(misses, action.match) ?? idle)
+      : null;
+    return { line, text: describeUnfiredRule(rule, world), reason: describeReason(rule), advice };
+  });
+}
+
+export function describeUnfiredRule(rule: ArmedRule, world: World): string {
+  const names = world.nodes.map(({ name }) => name);
+  const text = rule.line?.text ?? formatInlineValue(actionToScriptLine(rule.action, names)).slice(2, -2);
+  return `"${text}" never fired, because ${describeReason(rule)}`;
+}
+
+function describeReason({ action, isCleared, flaw }: ArmedRule): string {
+  const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
+  return flaw ?? `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
+}
