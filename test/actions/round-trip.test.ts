@@ -57,9 +57,9 @@ test('isFault is false for actions that undo a fault, wait, or narrate', () => {
   expect(['kill', 'clock', 'expire', 'drop', 'disconnect'].filter((verb) => !isFaultVerb(verb))).toEqual([]);
 });
 
-test('in a partition `rest` is every server that no group names', () => {
+test('in a partition `rest` is every server and client that no group names', () => {
   const groupsOf = (text: string): unknown =>
     actionsOfText(`partition: ${text}`).map((action) => (action.type === 'partition' ? action.groups : null));
-  expect(groupsOf('[[s1, alice], rest]')).toEqual(groupsOf('[[s1, alice], [s2, s3]]'));
-  expect(groupsOf('[[leader], rest]')).toEqual(groupsOf('[[leader], [all except leader]]'));
+  expect(groupsOf('[[s1, alice], other-servers]')).toEqual(groupsOf('[[s1, alice], [s2, s3]]'));
+  expect(groupsOf('[[s1], rest]')).toEqual(groupsOf('[[s1], [s2, s3, alice]]'));
 });

@@ -15,7 +15,7 @@ test("a fault's path can be a name", () => {
   expect(
     failures(CREATE, fault, '{ alice: set / x, expect: ok }', '{ alice: set $mine x, expect: CONNECTIONLOSS }'),
   ).toEqual([]);
-  expect(failures('{ alice: create /no/parent, as: mine }', fault)).toEqual([
+  expect(failures('{ alice: create /no/parent, as: mine, expect: NONODE }', fault)).toEqual([
     expect.stringContaining('$mine has no path'),
   ]);
   expect(() => run(fault)).toThrow('no earlier create has "as: mine"');

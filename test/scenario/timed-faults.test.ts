@@ -192,7 +192,7 @@ const warnings = (...lines: string[]) => run(...lines).result.warnings.map(({ te
 
 test('a packet stays held until the longest hold on it ends, in any order', () => {
   const holds = [
-    '{ hold: { type: PROPOSAL, to: s1, optional: true }, for: 3s }',
+    '{ hold: { type: PROPOSAL, to: s1 }, for: 3s }',
     '{ hold: { type: PROPOSAL, to: followers }, for: 100ms }',
   ];
   const write = ['{ alice: create /a, async: true }', 'wait: 1s', 'check: [/a missing on s1, /a exists on s2]'];

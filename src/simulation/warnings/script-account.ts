@@ -10,6 +10,7 @@ import { kindOf, type ExitReason } from '../../base/step.ts';
 import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer } from '../../ensemble/views.ts';
+import { findPackets } from '../../kernel/network-faults.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { World } from '../../kernel/world.ts';
 import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
@@ -446,10 +447,13 @@ function followNearMisses(account: ArmedRules, world: World): void {
   });
 }
 
-export function dropFiredRules(account: ArmedRules, { parts, network, record }: World): void {
+export function dropFiredRules(account: ArmedRules, world: World): void {
+  const { parts, network, record } = world;
   const { rules } = peek(parts, network);
+  const isUntouched = ({ id, times }: ArmedRule): boolean =>
+    rules.some((rule) => rule.id === id && rule.times === times);
   const changed = account.unfired.filter(
-    ({ id, times, isCleared }) => !isCleared && !rules.some((rule) => rule.id === id && rule.times === times),
+    (rule) => !rule.isCleared && (!isUntouched(rule) || hasTakenOver(world, rule)),
   );
   if (changed.length === 0) return;
 
@@ -457,4 +461,12 @@ export function dropFiredRules(account: ArmedRules, { parts, network, record }: 
   account.unfired = isCleared
     ? account.unfired.map((rule) => (changed.includes(rule) ? { ...rule, isCleared } : rule))
     : account.unfired.filter(({ source }) => !changed.some((rule) => rule.source === source));
+}
+
+/** Whether a hold now has a packet that a shorter one has just caught. */
+function hasTakenOver(world: World, { id, action }: ArmedRule): boolean {
+  if (action.type !== 'message-rule' || action.action !== 'hold') return false;
+  if (!notesOf(world.record).some(({ type }) => type === 'packet-caught')) return false;
+
+  return findPackets(world, action.match).some(({ entry }) => entry.heldBy === id);
 }
