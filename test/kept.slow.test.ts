@@ -52,7 +52,7 @@ test('a link that another version made, and whose run is another here, says both
 });
 
 test.for(readdirSync(`${FOLDER}/inspect`))('%s, saved by inspect, still starts from its data', async (name) => {
-  const { code, out } = await zablab(['run', `${FOLDER}/inspect/${name}`]);
+  const { code, out } = await zablab(['run', '-'], { stdin: withSimpleTiming(textOf(`inspect/${name}`)) });
   expect(out).toContain('trace 79e3098ba60adc76');
   expect(code).toBe(0);
 });

@@ -216,7 +216,7 @@ test.for([
   ['truncation-across-epochs', /^s2 sends s3 a snapshot, and s3 joins epoch 3 without 1\.4$/m],
   ['zookeeper-2845', /DIFF, and s3 joins epoch 2 without 1\.3$/m],
   ['log-before-propose', /^s3 logs 1\.3, alice's/m],
-  ['zookeeper-2003', /commits 1\.2, [^]* transaction 1\.1 or 1\.2$/],
+  ['zookeeper-2003', /commits 1\.2, [^]* transaction 1\.2$/],
   ['rolled-log-not-fsynced', /^A server can't restart\n[^]*s1 can't start/],
 ] as const)('the headings of %s show what its verdict names', ([name, wanted]) => {
   const { headline, steps } = explain(read(`bugs/${name}`));
