@@ -59,8 +59,10 @@ function describeMissingServerThread(name: string, thread: string): string | nul
   }
 
   const advice = 'For a server that will change its role, use its name';
-  if (LEARNER_ROLES.includes(name) && LEADER_THREADS.includes(thread))
+  if (LEARNER_ROLES.includes(name) && LEADER_THREADS.includes(thread)) {
     return `only a leader has a ${thread}. ${advice}`;
+  }
+
   if (name === 'leader' && thread === 'FollowerRequestProcessor') return `a leader has no ${thread}. ${advice}`;
   return null;
 }

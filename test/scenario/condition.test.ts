@@ -243,7 +243,7 @@ test('conditions evaluate correctly on an idle ensemble', () => {
 
   const ofDisks = ['all has logged 1.2', 'all has acceptedEpoch 1', '1.2 in log of all', '1.3 not in log of all'];
   const ofTrees = ['/a exists on all', '/a = 1 on s2', '/b missing on all', 'same tree on all'];
-  const ofMany = ['2 of all are FOLLOWING', '1 of all are FOLLOWING', '0 of all are LOOKING'];
+  const ofMany = ['2 of all are FOLLOWING', '1 of all are FOLLOWING', 'exactly 0 of all are LOOKING'];
   const ofClients = ['alice is idle', 'alice is connected to s1', 'session of alice known on all'];
   const right = [...ofServers, ...ofDisks, ...ofTrees, ...ofMany, ...ofClients];
   expect(untrue(SERVING, right)).toEqual([]);

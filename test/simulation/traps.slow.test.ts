@@ -6,11 +6,18 @@ import { runText } from '../support/run-text.ts';
 const ALICE = 'clients: [alice]';
 const SERVING = 'until: all serving';
 
+/** Returns the failures and warnings of a run, each after its quoted line. */
+function listComplaints(head: string, script: readonly string[], seed = '1'): string[] {
+  const { expectations, warnings } = runText(head, script, { seed }).result;
+  const failures = expectations.flatMap(({ ok, text, mismatch }) => (ok ? [] : `"${text}": ${mismatch}`));
+  return [...failures, ...warnings.map(({ text }) => text)];
+}
+
 /** Expects one warning, and none after following its advice. */
 function followAdvice(head: string, script: readonly string[], seed: string, advice: RegExp) {
-  const { warnings } = runText(head, script, { seed }).result;
-  expect(warnings.map(({ text }) => text)).toEqual([expect.stringMatching(advice)]);
-  const { text } = warnings[0]!;
+  const texts = listComplaints(head, script, seed);
+  expect(texts).toEqual([expect.stringMatching(advice)]);
+  const text = texts[0]!;
   const [, added = '', before] = /\. Add (.*) before (?:"(.*)"|it|this line)$/.exec(text) ?? [];
   const at = script.findLastIndex((line) => line === (before ?? /^"(.*?)"/.exec(text)![1]));
   const { result } = runText(head, script.toSpliced(at, 0, ...added.match(/(?<=")\w+: [^"]+/g)!), { seed });
@@ -45,7 +52,7 @@ test.for([
   [['alice: create /a', 'alice: delete /a', 'alice: lock /a'], /\/a doesn't exist\. If that's intended/],
   [['alice: create /q', 'alice: take /q'], /NONODE\. If that's intended/],
 ] as const)('%s gets no advice to create what the script creates', ([lines, expected]) => {
-  const texts = runText(ALICE, [SERVING, ...lines]).result.warnings.map(({ text }) => text);
+  const texts = listComplaints(ALICE, [SERVING, ...lines]);
   expect(texts).toEqual([expect.stringMatching(expected)]);
   expect(texts[0]).not.toContain('Add "');
 });

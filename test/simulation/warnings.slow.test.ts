@@ -139,7 +139,7 @@ test.for([
 
 test.for([
   ['a: create /k'],
-  ['until: all serving', 'a: create /k/l/m'],
+  ['until: all serving', '{ pause: s1, for: 1ms }', 'a: create /k/l/m'],
   ['until: all serving', 'restart: s1', 'restart: s2'],
   ['wait: 3s', 'move: { client: a, to: s2 }', 'kill: s2'],
 ])('the lines that a warning advises make it go away (%#)', (lines) => {

@@ -25,8 +25,9 @@ export const partitionVerb = defineActionVerb({
   affectsSessions: true,
   validate: (groups) => {
     const all = groups.flat();
-    if (all.includes('rest') && all.includes(OTHER_SERVERS))
+    if (all.includes('rest') && all.includes(OTHER_SERVERS)) {
       return `"rest" includes "${OTHER_SERVERS}". Use only one of them`;
+    }
 
     const twice = all.find((name, i) => all.indexOf(name) !== i);
     return twice === undefined ? null : `${twice} is in two groups. List each name only once`;
