@@ -24,7 +24,7 @@ test('the terminal and every export say so, also for a saved grade, and the poin
   const grade = (...flags: string[]) =>
     zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
 
-  const first = await grade('--github', ...earlier.flatMap(([format]) => [`--${format}`, join(out, format)]));
+  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, join(out, format)]));
   expect(first.code).toBe(0);
   expect(first.out).toContain(`vote: 100 of 100 (${WARNING})\n`);
   expect(first.out).toContain(
