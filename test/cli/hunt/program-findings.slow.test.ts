@@ -7,7 +7,7 @@ import { newFolder } from '../../support/folder.ts';
 
 const SOURCE = `export function app(zk) {
   zk.assert(true);
-  zk.measure('work', () => zk.assert(typo)).catch(() => {});
+  zk.exists('/a/').catch(() => null).then(() => zk.assert(typo)).catch(() => {});
   setTimeout(() => zk.assert(true), 8000);
 }`;
 
@@ -20,24 +20,21 @@ test('a clean hunt gives warnings and unreached assertions, also when it is merg
   ]) {
     const result = await zablab(['hunt', ...args], UNINTERRUPTED);
     expect(result.code).toBe(0);
+    expect(result.out).toContain("Progress wasn't checked");
     expect(result.out).toContain(
-      'No run reached the assertion at app.ts:3.\nWarning: app had an error in a measured request at app.ts:3',
+      'No run reached the assertion at app.ts:3.\nWarning: app made a malformed request at app.ts:3',
     );
   }
 });
 
-test('a hunt finds an unhandled rejection, and says when it has not checked progress', async () => {
-  const hunt = (body: string) =>
-    zablab(['hunt', '-', '--runs', '1', '--jobs', '1', '--out', newFolder()], {
-      ...UNINTERRUPTED,
-      stdin: scenarioWith(`export function app(zk) { ${body} }`),
-    });
+test('a hunt finds an unhandled rejection', async () => {
+  const stdin = scenarioWith('export function app(zk) { zk.sleep(1).then(() => typo); }');
+  const args = ['hunt', '-', '--runs', '1', '--jobs', '1', '--out', newFolder()];
 
-  expect(await hunt('zk.sleep(1).then(() => typo);')).toMatchObject({
+  expect(await zablab(args, { ...UNINTERRUPTED, stdin })).toMatchObject({
     code: 1,
     out: expect.stringContaining('unhandled rejection'),
   });
-  expect((await hunt('')).out).toContain("Progress wasn't checked");
 });
 
 test.for([
