@@ -174,8 +174,8 @@ const ROWS: readonly Row[] = [
   ],
   [
     'an empty container',
-    'clients: [alice]\nexpect: [/c missing on all]',
-    'until: all serving, alice: create -c /c, alice: create /c/x, alice: delete /c/x',
+    'clients: [alice]',
+    'until: all serving, alice: create -c /c, alice: create /c/x, alice: delete /c/x, wait: 2s, check: /c missing on all',
     'periodic check',
   ],
   [
@@ -260,7 +260,7 @@ const ROWS: readonly Row[] = [
   [
     'a full disk',
     'clients: [{name: alice, servers: s3}]\nexpect: [same tree on all]',
-    'until: all serving, {disk: {server: s1, full: true}}, alice: create /a, wait: 3s',
+    'until: all serving, {disk: {server: s1, full: true}, at: 0s}, alice: create /a, wait: 3s',
     "s1 had exited because it couldn't",
   ],
   [
@@ -315,7 +315,7 @@ const ROWS: readonly Row[] = [
   [
     'a follower that a held packet starved',
     'clients: [{name: alice, servers: s3}, {name: bob, servers: s1}]',
-    'until: all serving, {hold: {type: COMMIT, to: s1}}, alice: create /x 1, {bob: get /x, expect: NONODE}',
+    'until: all serving, {hold: {type: COMMIT, to: s1}, at: 0s}, alice: create /x 1, {bob: get /x, expect: NONODE}',
     'after the network had held COMMIT 1.1 (createSession for alice) from s3 to s1',
   ],
   [
@@ -362,8 +362,8 @@ const ROWS: readonly Row[] = [
   ],
   [
     'a session that outlives its client',
-    'clients: [alice]\nexpect: [session of alice unknown on all]',
-    'until: alice is connected, kill: alice',
+    'clients: [alice]',
+    'until: alice is connected, kill: alice, wait: 2s, check: session of alice unknown on all',
     "hadn't expired yet",
   ],
   [

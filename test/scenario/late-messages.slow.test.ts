@@ -19,6 +19,8 @@ import { playTo } from '../web/menu-faults.ts';
 
 const CLIENTS = 'clients: [{ name: alice, servers: s3 }, { name: bob, servers: s1 }]';
 const SERVING = 'until: all serving';
+/** After this wait, a fault can overtake the clients' first sessions. */
+const EARLY = [SERVING, 'wait: 0s'];
 const READY = [SERVING, 'until: alice, bob are connected', 'wait: 100ms'];
 const STALE_READ = ['alice: create /x 1', '{ bob: get /x, expect: NONODE }'];
 
@@ -177,21 +179,21 @@ test.for([
 });
 
 test.for<[string, string[], string, number]>([
-  ['used up by a new session, which is', [SERVING, 'hold: { type: COMMIT, to: s1 }', ...STALE_READ], '', 1],
+  ['used up by a new session, which is', [...EARLY, 'hold: { type: COMMIT, to: s1 }', ...STALE_READ], '', 1],
   ['used up by a new session, which is', ['hold: { type: COMMIT, to: s1 }', SERVING, ...STALE_READ], '', 1],
   [
     'used up by a new session, which is',
-    [SERVING, 'delay: { type: ACK, from: followers, by: 1s }', 'alice: create /x'],
+    [...EARLY, 'delay: { type: ACK, from: followers, by: 1s }', 'alice: create /x'],
     'ensemble: { servers: 5 }',
     2,
   ],
   [
     'used up by a new session, which is',
-    [SERVING, 'delay: { type: COMMIT, to: s1, skip: 1, by: 1s }', 'alice: create /x', 'alice: create /y'],
+    [...EARLY, 'delay: { type: COMMIT, to: s1, skip: 1, by: 1s }', 'alice: create /x', 'alice: create /y'],
     'clients: [alice]',
     1,
   ],
-  ['held up a new session', [SERVING, 'hold: { type: COMMIT, to: s1, write: /x }', ...STALE_READ], '', 1],
+  ['held up a new session', [...EARLY, 'hold: { type: COMMIT, to: s1, write: /x }', ...STALE_READ], '', 1],
   [
     'used up by an earlier write',
     [
@@ -252,7 +254,7 @@ test.for<[string, string[], string, string | null]>([
 });
 
 test('the terminal and Story tell the caught packet, and Why? blames it', async () => {
-  const lines = [SERVING, 'hold: { type: COMMIT, to: s1 }', ...STALE_READ];
+  const lines = [...EARLY, 'hold: { type: COMMIT, to: s1 }', ...STALE_READ];
   const packet = 'COMMIT 1.1 (createSession for alice) from s3 to s1';
   const sentence = `the network holds ${packet}, and later packets wait behind it`;
   const [story, why] = (await told(lines)).split('Why?');
@@ -426,25 +428,3 @@ test.for([
   const ping = await told([SERVING, `${verb}: { type: PING, to: s1, from: s3 }`, 'wait: 2s']);
   expect(ping.split(`the network ${deed} PING from s3 to s1, which can't happen on TCP`)).toHaveLength(2);
 });
-
-test.for([
-  ['s3', 'kill: s3', 'until: alice is connecting'],
-  ['s1', 'stop: s1', 'until: alice is connecting'],
-  ['s1', 'restart: s1', 'until: alice is connecting'],
-  ['[s1, s2]', 'power-loss: leader', 'until: alice is connecting'],
-  ['s1', 'cut: alice <> s1', 'until: alice is connecting'],
-  ['[s1, s2]', 'kill: [s1, s2]', 'until: alice is connecting'],
-  ['[s1, s2], timeout: 4s', 'kill: s2', 'wait: 10s'],
-  ['s1', 'kill: s2', null],
-  ['s1', '{ pause: s1, for: 1s }', null],
-] as const)(
-  'a wait for a client of %s right after "%s" is warned about if it did nothing',
-  ([servers, fault, wait]) => {
-    const head = `clients: [{ name: alice, servers: ${servers} }]`;
-    const warningsWith = (...added: string[]) =>
-      play([SERVING, 'until: alice is connected', fault, ...added, 'until: alice is connected'], head).texts;
-
-    expect(warningsWith()).toEqual(wait === null ? [] : [expect.stringContaining(`Add "${wait}" before it`)]);
-    if (wait !== null) expect(warningsWith(wait)).toEqual([]);
-  },
-);

@@ -5,6 +5,7 @@ check: I-PREM
 script:
   - until: all serving
   - kill: s1
+    at: 0s # before it has logged Alice's session
   - alice: create /confirmed
   # s1 joins three idle epochs late, and saves snapshots 2.0, 3.0, and 4.0.
   - repeat: 3
