@@ -244,7 +244,7 @@ test("the answer gives all of the last line's replies, and leaves out a partitio
     'reader: sync /k',
   ];
 
-  const { answer } = ask([clients, 'preset: 3.9.5', 'seeds: 1..4'], [...lines, 'reader: get /k']);
+  const { answer } = ask([clients, 'preset: 3.9.5', 'timing: simple', 'seeds: 1..4'], [...lines, 'reader: get /k']);
   expect(answer).toMatch(/^"reader: get \/k" returned (?=[^.]*"old" )(?=[^.]*CONNECTIONLOSS )/);
   expect(answer).not.toContain('outside the quorum');
 });

@@ -83,7 +83,9 @@ test.each([3, 5])(
 test('a replay lasts until the end of the run, even if its last event came earlier', () => {
   const clients = 'clients: [{ name: alice, servers: s1, timeout: 6s }]';
   const script = ['alice: create -e /a', 'wait: 1s', 'kill: alice', 'wait: 2s', '{ power-loss: s3, for: 4s }'];
-  const { remarks } = explainScript(`${clients}\nexpect: [/a missing on s1]`, script);
+  // A run with a click doesn't wait for the session's timeout.
+  const click = 'clicks: [{ calm: all, at: 1ms }]';
+  const { remarks } = explainScript(`${clients}\nexpect: [/a missing on s1]\n${click}`, script);
 
   expect(remarks).toContain('With this seed, line 9 passes without line 7 (power-loss), in a run of the same length.');
 });

@@ -82,7 +82,7 @@ program:
       zk.assert((await zk.get('/balance')).text === '2', 'a deposit is missing');
     }`;
 
-  const { summary, rows } = reportOf(text('kill: leader,'), '2');
+  const { summary, rows } = reportOf(text('{ kill: leader, at: 0s },'), '2');
   const seed = /^It also happens without any fault, with seed (\d+)\./.exec(summary)![1]!;
   expect(rows).toMatchObject([{ isNeeded: true }]);
   expect(earliestViolation(runToEnd(openRun(parseScenario(text(''), 't'), { seed })))?.property).toBe('I-APP');

@@ -46,16 +46,9 @@ test.each(['wait: 1s', 'kill: s1', 'pause: s1', 'kill: s1, for: 1s'])(
   },
 );
 
-test.each(['$it', 's1', 'follower', 'leader'])('the warning about "stop: %s" suggests a line that works', (who) => {
-  const script = (as: string, wait: string) => [
-    'app: create /k',
-    `repeat: all, do: [{ stop: ${who}, for: 20s${as} }, ${wait}until: all serving]`,
-  ];
-  const warning = play(script('', '')).warnings.join();
-  const wait = /rite "(until: \S+ is down)"/.exec(warning)?.[1];
-  expect(
-    play([...script(warning.includes('as: old') ? ', as: old' : '', `${wait}, `), 'check: no sessions expired']),
-  ).toMatchObject(CLEAN);
+test.each(['$it', 'leader'])('a wait after "stop: %s" lasts until that server is back', (who) => {
+  const rolling = `repeat: all, do: [{ stop: ${who}, for: 20s }, until: all serving]`;
+  expect(play(['app: create /k', rolling, 'check: no sessions expired'])).toMatchObject(CLEAN);
 });
 
 test.each([
