@@ -1,10 +1,10 @@
 // Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all
 // share localStorage.
 
-import * as zod from 'zod';
 import * as hash from '../../src/base/hash.ts';
 import * as version from '../../src/base/version.ts';
 import * as courseOrder from '../../src/lab/course.ts';
+import * as workFileSchema from '../../src/lab/work-file.ts';
 import * as files from '../../src/programs/files.ts';
 import * as click from '../../src/scenario/click.ts';
 import * as createStore from '../../web/browser/create-store.ts';
@@ -42,7 +42,7 @@ export interface SimulatedBrowser {
 }
 
 const STATELESS: Readonly<Record<string, object>> = {
-  zod,
+  'src/lab/work-file.ts': workFileSchema,
   'src/base/hash.ts': hash,
   'src/base/version.ts': version,
   'src/programs/files.ts': files,

@@ -3,12 +3,13 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parseWorkFile } from '../../src/lab/work-file.ts';
 import { simulateBrowser, type SimulatedTab } from './simulated-tabs.ts';
 
 const KEPT = readFileSync('test/kept/work-file-0.17.0.json', 'utf8');
 
 function open(tab: SimulatedTab, text: string) {
-  const parsed = tab.parseWorkFile(text);
+  const parsed = parseWorkFile(text);
   if ('problem' in parsed) throw new Error(JSON.stringify(parsed));
   return tab.mergeWorkFile(parsed.work);
 }
@@ -64,5 +65,5 @@ test.for([
   [KEPT.replace('"formatVersion": 1', '"formatVersion": 2'), { problem: 'newer' }],
   [KEPT.replace('"points": 7', '"points": "7"'), { problem: 'damaged', field: 'scores.0.points' }],
 ] as const)("a file that can't be opened whole is refused with the reason (%#)", ([text, refusal]) => {
-  expect(simulateBrowser().openTab().parseWorkFile(text)).toEqual(refusal);
+  expect(parseWorkFile(text)).toEqual(refusal);
 });

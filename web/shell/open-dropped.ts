@@ -7,7 +7,7 @@ import { configFileKind } from '../../src/zoocfg/file-kind.ts';
 import { readFileStart } from '../browser/file-start.ts';
 import type { DroppedItems } from '../site/drop.ts';
 import { getState } from '../store/store.ts';
-import { isWorkFile } from '../store/work-file-format.ts';
+import { isWorkFile } from '../../src/lab/work-file-format.ts';
 import { SCRIPT_FILE } from '../../src/programs/files.ts';
 
 const SCENARIO_NAME = /\.(ya?ml|ndjson)$/i;

@@ -98,7 +98,8 @@ export function skipLab(name: string): void {
 
 export const isInLab = (name: string): boolean => readSetting('course-lab') === name;
 
-const isValidStep = ({ step, steps }: LessonBookmark): boolean => Number.isInteger(step) && step >= 1 && step <= steps;
+export const isValidStep = ({ step, steps }: LessonBookmark): boolean =>
+  Number.isInteger(step) && step >= 1 && step <= steps;
 
 /** A lesson is finished at its last step, provided that the reader has solved the `challenges`, which are step numbers. */
 export function saveStep(place: LessonBookmark, challenges: readonly number[]): void {

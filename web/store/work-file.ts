@@ -1,5 +1,7 @@
-/** One file with everything that a student would miss in another browser: progress, lab code, and drafts. */
-import { z } from 'zod';
+/** Writes everything that a student would miss in another browser to one file, and merges such a file. */
+import { WORK_FILE_VERSION, type WorkFile } from '../../src/lab/work-file.ts';
+import { WORK_FILE_FORMAT } from '../../src/lab/work-file-format.ts';
+import { isValidStep } from './course.ts';
 import { listBestScores, readBestScore, saveScore } from './lab-scores.ts';
 import { requestPersistentStorage } from './persistent-storage.ts';
 import { addToSetting, readSetting, readSettingList, saveSetting } from './saved-settings.ts';
@@ -12,45 +14,6 @@ import {
   saveChallenge,
   saveReachedStep,
 } from './stored-steps.ts';
-import { WORK_FILE_FORMAT } from './work-file-format.ts';
-
-const FORMAT_VERSION = 1;
-/** The last moment that a Date can hold. */
-const TIME_MAX = 8.64e15;
-
-/** The browser stores IDs in lists that spaces and # separate. */
-const id = z.string().regex(/^[^\s#]+$/);
-const step = z.int().min(1);
-const place = z.object({ id, step, steps: step });
-
-const workFileSchema = z.object({
-  format: z.literal(WORK_FILE_FORMAT),
-  formatVersion: z.literal(FORMAT_VERSION),
-  hasWarmedUp: z.boolean(),
-  finishedLessons: z.array(id),
-  bookmark: place.nullable(),
-  reachedSteps: z.array(place),
-  solvedChallenges: z.array(z.object({ id, step })),
-  scores: z.array(
-    z.object({ lab: z.string(), points: z.number().positive(), of: z.number().positive(), source: z.string() }),
-  ),
-  entries: z.array(
-    z.object({
-      id,
-      text: z.string(),
-      editedAt: z.number().min(-TIME_MAX).max(TIME_MAX),
-      program: z.string().optional(),
-      isGiven: z.literal(true).optional(),
-    }),
-  ),
-});
-
-export type WorkFile = z.output<typeof workFileSchema>;
-
-export type ParsedWorkFile =
-  | { readonly work: WorkFile }
-  | { readonly problem: 'not-json' | 'newer' }
-  | { readonly problem: 'damaged'; readonly field: string };
 
 /** What a file had that this browser lacked. */
 export interface AddedWork {
@@ -61,16 +24,15 @@ export interface AddedWork {
 }
 
 export function formatWorkFile(): string {
-  const isPlace = (each: unknown): boolean => place.safeParse(each).success;
   const bookmark = readBookmark();
   const work: WorkFile = {
     format: WORK_FILE_FORMAT,
-    formatVersion: FORMAT_VERSION,
+    formatVersion: WORK_FILE_VERSION,
     hasWarmedUp: readSetting('warm-up') !== null,
     finishedLessons: readSettingList('lessons'),
-    bookmark: isPlace(bookmark) ? bookmark : null,
-    reachedSteps: readReachedSteps().filter(isPlace),
-    solvedChallenges: listSolvedChallenges().filter((each) => step.safeParse(each.step).success),
+    bookmark: isValidStep(bookmark) ? bookmark : null,
+    reachedSteps: readReachedSteps().filter(isValidStep),
+    solvedChallenges: listSolvedChallenges().filter((each) => Number.isInteger(each.step) && each.step >= 1),
     scores: listBestScores(),
     entries: listAllWork().map(toFileEntry),
   };
@@ -80,22 +42,6 @@ export function formatWorkFile(): string {
 function toFileEntry(work: Work): WorkFile['entries'][number] {
   const { text, editedAt, program, isGiven } = work;
   return { id: work.id, text, editedAt: editedAt ?? UNDATED, program, isGiven };
-}
-
-export function parseWorkFile(text: string): ParsedWorkFile {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return { problem: 'not-json' };
-  }
-
-  if (z.object({ formatVersion: z.number().gt(FORMAT_VERSION) }).safeParse(value).success) return { problem: 'newer' };
-
-  const parsed = workFileSchema.safeParse(value);
-  return parsed.success
-    ? { work: parsed.data }
-    : { problem: 'damaged', field: parsed.error.issues[0]?.path.join('.') ?? '' };
 }
 
 /** Adds the file's work to the browser's. Nothing that's stored is replaced, except a score by a better one. */

@@ -1,7 +1,8 @@
 /** Saves the user's work to a file, and opens such a file. */
+import { parseWorkFile } from '../../../src/lab/work-file.ts';
+import { WORK_FILE_NAME } from '../../../src/lab/work-file-format.ts';
 import { notify } from '../../run/notify.ts';
-import { formatWorkFile, mergeWorkFile, parseWorkFile } from '../../store/work-file.ts';
-import { WORK_FILE_NAME } from '../../store/work-file-format.ts';
+import { formatWorkFile, mergeWorkFile } from '../../store/work-file.ts';
 import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { WORK_FILE_TEXT } from '../../text/work-file.ts';
 import { downloadBlob } from './download.ts';

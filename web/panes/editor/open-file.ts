@@ -11,7 +11,7 @@ import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { normalizeSource, SCRIPT_FILE } from '../../../src/programs/files.ts';
 import { closeEditor } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
-import { isWorkFile } from '../../store/work-file-format.ts';
+import { isWorkFile } from '../../../src/lab/work-file-format.ts';
 
 const BYTES_MAX = 1_000_000;
 /**
