@@ -6,6 +6,7 @@ import { runVariant } from '../../src/search/sweep/variant.ts';
 import { describeFailures } from '../../src/simulation/failure-text.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { zablab } from '../support/command-line.ts';
 
 const textOf = (lines: string, head = ''): string => `${head}\nclients: [a]\nscript: [until: a is connected, ${lines}]`;
 
@@ -59,4 +60,9 @@ test('a fault that outlasts the limit of one hour fails the run, unless it has i
   expect(failuresOf(text)).toMatch(/cut: s1 > s2.*limit of one hour.*until: 3h/);
   expect(failuresOf(`${text}\nuntil: 2h`)).toBe('');
   expect(failuresOf(text.replace('90min', '59min'))).toBe('');
+});
+
+test('explain says why a fault never fired', async () => {
+  const { err } = await zablab(['explain', '-'], { stdin: textOf(UNFIRED) });
+  expect(err).toContain('never fired, because nothing matched it');
 });

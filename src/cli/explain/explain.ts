@@ -81,6 +81,12 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
     result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);
   if (line === 'interrupted') return EXIT_CODE.interrupted;
 
+  const unfired = result?.expectations.find(({ isUnfired }) => isUnfired === true);
+  const hasOtherSubject = line !== null || violation !== null || against !== undefined || run.mutations.length > 0;
+  if (unfired !== undefined && !hasOtherSubject) {
+    throw new InputError(unfired.place, `there are no steps to explain, because "${unfired.text}" ${unfired.found}`);
+  }
+
   // Without a bug, or with --against, the input may still be refused, and a refusal prints nothing on stdout.
   const isHeldBack = against !== undefined || run.mutations.length === 0;
   const steps = await explainViolationSteps(
