@@ -38,7 +38,7 @@ export const ROWS_BY_KIND: readonly Row[] = [
   ],
   [
     'an isolated leader that expires a healthy client',
-    'clients: [{name: api, timeout: 4s, servers: s1}]',
+    'clients: [{name: api, timeout: 4s, servers: s1}]\ntiming: simple',
     'until: all serving, api: create -e /e, {isolate: leader, for: 8s}, wait: 10s, check: no sessions expired',
     "api was healthy and connected to s1, because the leader, s3, had been cut off from s1 and didn't get its heartbeats",
   ],

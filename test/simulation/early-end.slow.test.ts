@@ -1,7 +1,7 @@
 // A run plays on while a timeout could change a final condition.
 
 import { dirname } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runExperiment, simulate } from '../../src/index.ts';
 import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -139,12 +139,7 @@ describe('a run settles', () => {
   });
 
   test('in the library, unless the test acts', async () => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-    onTestFinished(() => warn.mockRestore());
-
-    const untouched = simulate({ scenario: text });
-    await untouched.advance(20_000);
-    expect(untouched.warnings()).toMatchObject([{ kind: 'failed', line: 2 }]);
+    await expect(simulate({ scenario: text }).advance(20_000)).rejects.toThrow('"/e exists on s2" failed');
 
     const touched = simulate({ scenario: text });
     await touched.advance(2000);
@@ -192,7 +187,7 @@ describe("a run's verdict is the same as after a minute of waiting", () => {
     '{ pause: ann, for: 7s }',
     'restart: s3',
     '{ power-loss: s1, for: 1s }',
-    'hold: { type: PING, to: s1 }',
+    'hold: { type: PING, to: s1, optional: true }',
     'stall: { server: s3, thread: QuorumPeer, for: 20s }',
     'wait: 6s',
   ];

@@ -52,7 +52,8 @@ function isQuorumSettled(ensemble: Ensemble, { leader, members }: WorkingQuorum)
   if (!members.every(({ refs }) => peek(parts, refs.peer).serving)) return false;
 
   const handlers = peek(parts, leader.refs.leader).handlers.map(({ ref }) => peek(parts, ref));
-  if (handlers.filter(({ alive, closing }) => alive && !closing).length !== members.length - 1) return false;
+  const alive = handlers.filter((handler) => handler.alive);
+  if (alive.length !== members.length - 1 || alive.some(({ closing }) => closing)) return false;
 
   const served = ensemble.clients.flatMap(({ node }) =>
     isServed(ensemble, node, members) ? clientView(ensemble, node).session : [],
