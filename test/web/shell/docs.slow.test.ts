@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import { VERSION } from '../../../src/base/version.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { DocText } from '../../../web/pages/docs/DocText.tsx';
 import { docChapters, docPages, registerDocImages, registerDocPages } from '../../../web/pages/docs/pages.ts';
@@ -59,17 +60,12 @@ test.for([
   expect([exists(former), exists(currentAddress(former))]).toEqual([false, true]);
 });
 
-test("every release in the changelog has a date unless it's the next one, and opens with one to three highlights", () => {
-  const releases = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1);
-  const opening = /^\d+\.\d+\.\d+ \((\d{4}-\d\d-\d\d|unreleased)\)\n\n(\* \*\*.+\n){1,3}(\n|$)/;
-  expect(releases.filter((text) => !opening.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
-  expect(releases.slice(1).join('')).not.toContain('(unreleased)');
-});
-
-test('after its highlights, a release has its upgrade steps, and then only corrected results, one per line', () => {
-  const upgrades = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1, -1);
-  const order = /^.+\n\n(\* .+\n)+\nWhen you upgrade:\n\n(\* .+\n)+\n(Corrected results:\n\n(\* .{1,200}\n)+\n)?$/;
-  expect(upgrades.filter((text) => !order.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
+test('the changelog is short, and opens with this version, its highlights, and then its changes of verdict', () => {
+  const text = readFileSync('CHANGELOG.md', 'utf8');
+  const [, latest = ''] = text.split(/^## /m);
+  expect(latest).toMatch(/^\S+ \((\d{4}-\d\d-\d\d|unreleased)\)\n\n(\* \*\*.+\n){1,3}\n### Verdicts/);
+  expect(latest.split(' ')[0]).toBe(VERSION);
+  expect(text.match(/\S*\w\S*/g)!.length).toBeLessThan(2000);
 });
 
 test('every link between pages leads to a page and heading that exist', () => {
