@@ -203,7 +203,7 @@ export const ROWS_BY_KIND: readonly Row[] = [
   [
     'a write in read-only mode',
     'ensemble: {readOnlyModeEnabled: true}\nclients: [{name: a, servers: s1, canBeReadOnly: true, timeout: 30s}]',
-    'until: all serving, kill: s2, kill: s3, {until: a is read-only, within: 30s}, {a: create /a, expect: ok}',
+    'until: all serving, {kill: s2, at: 0s}, kill: s3, {until: a is read-only, within: 30s}, {a: create /a, expect: ok}',
     'read-only mode',
   ],
   [

@@ -52,7 +52,7 @@ const ROWS: readonly Row[] = [
   [
     'a missing parent',
     'clients: [alice]\nexpect: [/a/b exists on all]',
-    'until: all serving, alice: create /a/b v1',
+    'until: all serving, {alice: create /a/b v1, expect: NONODE}',
     "its parent /a didn't exist",
   ],
   [
@@ -150,7 +150,7 @@ const ROWS: readonly Row[] = [
   ],
   [
     'a long partition',
-    'clients: [{name: alice, timeout: 4s}]',
+    'clients: [{name: alice, timeout: 4s}]\ntiming: simple',
     'until: all serving, alice: create /a, isolate: alice, wait: 10s, heal, wait: 2s, {alice: get /a, expect: ok}',
     "couldn't reach a server within the session timeout: alice was cut off from every server",
   ],

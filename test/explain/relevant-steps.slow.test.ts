@@ -68,7 +68,7 @@ test('a wrong report leads to its read, and not to an error that the program got
 
 test('an ack that was already on its way is put before the kill', async () => {
   const lost = 'until: ACK from s1 to s3 in flight, kill: s1, wait: 200ms, kill: s3, wipe: all, start: all, wait: 3s';
-  const script = `until: all serving, kill: s2, { link: { from: s1, to: s3, latency: 50ms } }, wait: 100ms, ${lost}`;
+  const script = `until: all serving, { kill: s2, at: 0s }, { link: { from: s1, to: s3, latency: 50ms } }, wait: 100ms, ${lost}`;
   const out = await explain(`name: t\nclients: [{ name: a, servers: s3 }]\nscript: [${script}]`);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('s1 acked it before it was killed.');
 });
