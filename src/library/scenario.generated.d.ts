@@ -22,7 +22,7 @@ export interface ScenarioOptions<Name extends string = string> {
   readonly timing?: 'simple' | 'realistic';
   /** Time that I-LIVE allows for recovery after the last fault, and then for each reply. The default is derived from the configured timeouts. */
   readonly liveWithin?: Duration;
-  /** When the run ends. Default: 2s after the script, or later if a timeout changes a final condition. */
+  /** When the run ends. Default: once it has settled. */
   readonly until?: Duration;
   /** The servers and their settings, which have the same names as in zoo.cfg. */
   readonly ensemble?: EnsembleSettings;
