@@ -79,7 +79,8 @@ describe("runs that start from real servers' data directories", () => {
       'start: [s1, s2]',
       'until: leader elected',
     ];
-    expect(runFrom(source, script).properties.find(({ id }) => id === 'I-LOSS')?.status).toBe('violated');
+    const loss = runFrom(source, script).properties.find(({ id }) => id === 'I-LOSS');
+    expect(loss).toMatchObject({ status: 'violated', violation: { kind: 'lost', operands: { epoch: 1 } } });
   });
 
   test('a scenario whose data directory was not loaded fails with a located error', () => {

@@ -20,6 +20,7 @@ import { countCommittedUpTo, isCommitted, absorbCommittedTail } from '../ghost/a
 import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
+import { hasInitialCommits } from '../ghost/initial-history.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -90,8 +91,9 @@ function checkLeader({ ghost, counts }: CheckState, server: ServerGhost, epoch: 
   // A server that restarts in standalone mode uses epoch 0, but it succeeds the ensemble that it belonged to, so it
   // counts as the newest leader.
   const isNewest = epoch > ghost.maxEstablished || (epoch === 0 && ghost.maxEstablished > 0);
-  // Wiped servers count their epochs from 1 again.
-  const hasStartedOver = epoch > 0 && ghost.epochs.has(epoch) && line.agree + line.tail.length === 0;
+  // Wiped servers count their epochs from 1 again, so they reuse one from this run or from before it.
+  const isEmpty = line.agree + line.tail.length === 0;
+  const hasStartedOver = epoch > 0 && isEmpty && (ghost.epochs.has(epoch) || hasInitialCommits(ghost));
   const required = isNewest || hasStartedOver ? committed.length : countCommittedUpTo(committed, makeZxid(epoch, 0));
   if (line.agree < required) return findLostOrStray(ghost, server, epoch, required);
   return isNewest ? checkSeen(ghost, server, epoch) : checkLateLeader(ghost, server, epoch);

@@ -5,7 +5,8 @@
 
 import { formsQuorum } from '../../spec/quorum.ts';
 import type { Txn } from '../fact.ts';
-import { recordBroadcast } from './broadcast-index.ts';
+import { firstBroadcastAt, recordBroadcast } from './broadcast-index.ts';
+import { itemAt } from './chunked-list.ts';
 import type { GhostState } from './ghost.ts';
 import { pushCommitted } from './update.ts';
 
@@ -42,4 +43,10 @@ export function recordInitialHistory(ghost: GhostState, { nodes, txns }: Initial
     const sids = servers.map(({ sid }) => sid);
     if (formsQuorum(ghost.config.verifier, sids)) pushCommitted(ghost, txn);
   }
+}
+
+/** Whether any transaction was committed before the run. */
+export function hasInitialCommits({ committed, book }: GhostState): boolean {
+  const first = itemAt(committed, 0);
+  return first !== undefined && firstBroadcastAt(book, first.zxid)?.event === EVENT_BEFORE_RUN;
 }
