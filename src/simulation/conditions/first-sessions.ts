@@ -12,7 +12,6 @@ import { clientRefAt } from '../../ensemble/memory.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
-import { valueAt } from '../../scenario/yaml-text.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 
 /** Returns the first fault after an opening `until: all serving`; null if the script times that fault in another way. */
@@ -69,6 +68,9 @@ function isWaitForAllServing(line: ScriptLine | undefined): boolean {
 }
 
 function isOnHandshake(line: ScriptLine): boolean {
-  const type = valueAt(line, ['value', 'type']);
-  return type === 'CONNECT' || type === 'CONNECTED' || valueAt(line, ['value', 'op']) === 'createSession';
+  if (!('value' in line) || typeof line.value !== 'object' || line.value === null) return false;
+
+  const { value } = line;
+  if ('op' in value && value.op === 'createSession') return true;
+  return 'type' in value && (value.type === 'CONNECT' || value.type === 'CONNECTED');
 }
