@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatClick, replaceClicksSection, type ManualAction } from '../../src/scenario/click.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { readClicks } from '../../src/simulation/parse-line.ts';
 import { runToEnd, type RunResult } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -13,6 +14,9 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch } from '../../web/worker/session.ts';
 import { expectAnswers, refusalOf } from '../support/messages.ts';
 import { NOTHING, scenarioText, sessionAt } from '../web/moment.ts';
+
+/** The text that `sessionAt` opens. */
+const FIRST_STEPS = withSimpleTiming(scenarioText('basics/first-steps'));
 
 const head = 'name: x\nclients: [alice]\n';
 const run = (text: string, clicks: readonly ManualAction[] = []): RunResult =>
@@ -36,12 +40,12 @@ function clickedSession() {
 test("a file with a run's clicks reproduces the run event for event, matching the page and a link", () => {
   const session = clickedSession();
   const { cursor } = frameAt(session, NOTHING);
-  const text = replaceClicksSection(scenarioText('basics/first-steps'), clicksOf(activeBranch(session)));
+  const text = replaceClicksSection(FIRST_STEPS, clicksOf(activeBranch(session)));
   const again = openSession({ text, file: 'again', event: cursor.event });
   expect(frameAt(again, NOTHING).cursor).toMatchObject({ event: cursor.event, hash: cursor.hash });
   expect(clicksOf(activeBranch(again))).toEqual(clicksOf(activeBranch(session)));
   const byFile = run(text);
-  expect(run(scenarioText('basics/first-steps'), clicksOf(activeBranch(session)))).toEqual(byFile);
+  expect(run(FIRST_STEPS, clicksOf(activeBranch(session)))).toEqual(byFile);
   moveTo(again, { event: byFile.events });
   expect(frameAt(again, NOTHING).cursor.hash).toBe(byFile.traceHash);
 });
@@ -49,7 +53,7 @@ test("a file with a run's clicks reproduces the run event for event, matching th
 test('clicks are preserved when an edit changes the run, so the original run can be restored', () => {
   const session = clickedSession();
   const { cursor } = frameAt(session, NOTHING);
-  const text = replaceClicksSection(scenarioText('basics/first-steps'), clicksOf(activeBranch(session)));
+  const text = replaceClicksSection(FIRST_STEPS, clicksOf(activeBranch(session)));
   const without = openSession({
     text: text.replace('cut: s1 <> s3', 'cut: s1 <> s3, off: true'),
     file: 'without',

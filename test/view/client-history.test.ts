@@ -153,7 +153,10 @@ test("a write's outcome is unknown only if it was sent", () => {
 
 test('the expiry of a session that no client received names neither an owner nor a timeout', () => {
   const text = /# two-sites.yaml\n([^]*?)```/.exec(readFileSync('docs/scenario-format.md', 'utf8'))?.[1] ?? '';
-  const [expiry] = bookOf(openRun(parseScenario(withSimpleTiming(text), 'two-sites.yaml'))).expiries;
+
+  // The partition mustn't wait for the clients' sessions.
+  const early = text.replace('partition: [west]', '{ partition: [west], at: 0s }');
+  const [expiry] = bookOf(openRun(parseScenario(withSimpleTiming(early), 'two-sites.yaml'))).expiries;
   expect(expiry?.reasons.slice(0, 2)).toEqual([
     'No client in this run has ever received the session.',
     "s3 hasn't heard from it since it started tracking the session.",

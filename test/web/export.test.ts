@@ -21,7 +21,7 @@ test.for(['basics/first-steps', 'bugs/zookeeper-4643'])(
     performClick(session, '{"pause":"s1"}', session.time);
     performClick(session, '{"resume":"s1"}', session.time);
     const link = {
-      scenario: { name },
+      scenario: { name, hasSimpleTiming: true },
       choices: { seed: '7' },
       clicks: clicksOf(activeBranch(session)),
       event: null,

@@ -42,7 +42,6 @@ export const listJson = z.strictObject({
       z.strictObject({
         id: z.string(),
         slug: z.string(),
-        /** Letter and number of the mutation in the bug catalog. */
         /** Numbers of further issues about the same bug. */
         issues: z.array(z.number()),
         title: z.string(),

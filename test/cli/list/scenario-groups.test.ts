@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { listBuiltInScenarios } from '../../../src/cli/io/scenario-input.ts';
 import { groupScenarios } from '../../../src/cli/list/scenario-groups.ts';
+import { isEarlierText } from '../../../src/scenario/superseded.ts';
 import { COURSE_LESSONS } from '../../support/course.ts';
 
-const IDS = listBuiltInScenarios();
+/** `zablab list` leaves out the texts that only older links point to. */
+const IDS = listBuiltInScenarios().filter((id) => !isEarlierText(id));
 const SCENARIOS = IDS.map((id) => ({ id, name: id, about: '' }));
 const rowsOf = (isShort: boolean) => groupScenarios(SCENARIOS, isShort).flatMap(([, rows]) => rows);
 
-test('the whole list has every built-in scenario once', () => {
+test('the whole list has every current scenario once', () => {
   expect(
     rowsOf(false)
       .map(([id = '']) => id)
