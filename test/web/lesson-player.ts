@@ -1,7 +1,7 @@
 // Plays a lesson in a worker's session, the way the page does.
 
 import { currentPropertyReports } from '../../src/properties/checker.ts';
-import type { LessonBeat } from '../../src/scenario/document.ts';
+import type { LessonBeat } from '../../src/scenario/lesson/beat-schema.ts';
 import { bugsOfStep, listLessonAnswers, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import { lessonViewModel, type LessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { stepScope } from '../../web/pages/learn/step-scope.ts';

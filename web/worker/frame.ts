@@ -21,7 +21,8 @@ import {
   toScriptLineList,
   type StageDetail,
 } from '../../src/scenario/lesson/beats.ts';
-import type { LessonBeat, ScriptLines } from '../../src/scenario/document.ts';
+import type { LessonBeat } from '../../src/scenario/lesson/beat-schema.ts';
+import type { ScriptLines } from '../../src/scenario/script-lines-schema.ts';
 import type { RecordedRun as RecordedSession } from '../../src/simulation/recording-file.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import type { Mutation } from '../../src/mutations/mutation.ts';

@@ -1,7 +1,7 @@
 /** Plays a lesson's steps in the open run. */
 import type { NameBindings } from '../../src/actions/server-ref.ts';
 import { toScriptLineList } from '../../src/scenario/lesson/beats.ts';
-import type { LessonBeat } from '../../src/scenario/document.ts';
+import type { LessonBeat } from '../../src/scenario/lesson/beat-schema.ts';
 import { historyStart } from '../../src/simulation/lesson/drawn-history.ts';
 import { bindBeatNames } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { correctAnswerIndex, playStep, setupStep, type StepHost } from '../../src/simulation/lesson/play-step.ts';

@@ -2,8 +2,8 @@
 
 import { joinWithAnd } from '../../base/english.ts';
 import { parseExperiment } from '../../experiment/experiment.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
 import { scenarioKind } from '../../scenario/header.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import { listBuiltInScenarios, readBuiltInScenario } from '../io/scenario-input.ts';
 
 /** What the name of a scenario from `page --include` starts with. */

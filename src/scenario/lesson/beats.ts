@@ -5,8 +5,9 @@
 
 import { parseDuration } from '../../base/duration.ts';
 import { hashString } from '../../base/hash.ts';
-import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';
 import { isPitfall } from '../pitfall.ts';
+import type { ScriptLines } from '../script-lines-schema.ts';
+import type { LessonBeat, STAGE_DETAILS } from './beat-schema.ts';
 
 /** Condition of an answer that is right if no other answer is. */
 export const FALLBACK_ANSWER_CONDITION = 'otherwise';

@@ -1,7 +1,8 @@
 /** The parts of a challenge, whichever of their forms the file uses. */
 
-import type { LessonBeat, ScriptLines } from '../document.ts';
 import { splitConditions } from '../run-condition.ts';
+import type { ScriptLines } from '../script-lines-schema.ts';
+import type { LessonBeat } from './beat-schema.ts';
 
 /** A condition, with the sentence that readers see instead of it. */
 export interface DescribedCondition {

@@ -2,9 +2,10 @@
 
 import { isControlVerb, VERB_NAMES } from '../../actions/catalog.ts';
 import { checkState } from '../check-conditions.ts';
-import type { LessonBeat, ScriptLines } from '../document.ts';
 import { checkKnownName, fail, type Scope } from '../name-scope.ts';
+import type { ScriptLines } from '../script-lines-schema.ts';
 import type { YamlPath } from '../yaml-text.ts';
+import type { LessonBeat } from './beat-schema.ts';
 import { isActionAllowed, toScriptLineList } from './beats.ts';
 import { listGoals, listLosses, listSampleAnswers, type FaultTest } from './challenge.ts';
 

@@ -1,7 +1,7 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
 
 import type { ClientHistory } from '../../measurements/client-history.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import { bugsOfStep, figureAt, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { parseConditions } from '../../scenario/run-condition.ts';

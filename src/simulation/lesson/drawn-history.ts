@@ -3,7 +3,7 @@
 import { notesOf } from '../../actions/note.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { historySince, judgeHistory, type ClientHistory } from '../../measurements/client-history.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import type { RunContext } from '../conditions/run-conditions.ts';
 
 /** Returns the event after which the history begins. `begun` holds the first event of each step so far. */

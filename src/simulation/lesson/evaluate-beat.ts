@@ -2,7 +2,7 @@
 
 import { resolveNodes, type NameBindings } from '../../actions/server-ref.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 
 /**
  * Returns the names known so far, extended by those that the beat defines. They refer to the nodes in the beat's

@@ -6,8 +6,8 @@
 import { actionsForLine } from '../../actions/line.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import { parseDuration } from '../../base/duration.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import {
   beatDurationUs,
   FALLBACK_ANSWER_CONDITION,

@@ -1,9 +1,9 @@
 /** Plays a challenge's `wrong` and `right` answers the way that a reader would enter them. */
 
 import { parseDuration } from '../../base/duration.ts';
-import type { ScriptLines } from '../../scenario/document.ts';
 import { toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { listSampleAnswers } from '../../scenario/lesson/challenge.ts';
+import type { ScriptLines } from '../../scenario/script-lines-schema.ts';
 import { performLine, type StepHost, type StepLimits } from './play-step.ts';
 import { awaitReplies } from './reader-actions.ts';
 import { afterLines, branchRun, hostStep, untilDecided } from './simulation-host.ts';

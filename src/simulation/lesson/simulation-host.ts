@@ -1,7 +1,7 @@
 /** Plays steps directly in a simulation, with no page around it. */
 
 import type { NameBindings } from '../../actions/server-ref.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import { toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { parseLiveLine } from '../parse-line.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';

@@ -6,7 +6,7 @@ import { parseDuration } from '../../base/duration.ts';
 import { pluralize } from '../../base/english.ts';
 import { judgeHistory } from '../../measurements/client-history.ts';
 import type { ManualAction } from '../../scenario/click.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { listGoals, listLosses, type DescribedCondition } from '../../scenario/lesson/challenge.ts';
 import {

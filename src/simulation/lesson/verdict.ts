@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { pluralize } from '../../base/english.ts';
-import type { LessonBeat } from '../../scenario/document.ts';
+import type { LessonBeat } from '../../scenario/lesson/beat-schema.ts';
 import { listGoals } from '../../scenario/lesson/challenge.ts';
 import { findFailedTest } from './fault-tests.ts';
 import { describeMissingGoal } from './missing-goal.ts';
