@@ -64,6 +64,7 @@ test.for(COUNTEREXAMPLES)('the counterexample %s is still one, or names its vers
   const isSame = isReproduced && result.traceHash === traceHash;
 
   expect(hasPendingWork(simulation)).toBe(false);
+  if (result.traceHash !== traceHash) expect(simulation.monitor.outcome.scriptDone).toBe(true);
   expect(notices).toEqual(isSame ? [] : [expect.stringContaining(`Zablab ${traceVersion} saved`)]);
 });
 

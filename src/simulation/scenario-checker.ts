@@ -45,6 +45,8 @@ export type ScenarioSimulation = Simulation<ScenarioChecker>;
 export interface RequestedEnd {
   readonly at: number | null;
   readonly recorded: RecordingEnd | null;
+  /** The trace hash that the run had at that time when another version saved it; null if this version chose the time. */
+  readonly savedHash: string | null;
   /** The run doesn't end before this event. */
   readonly throughEvent: number;
   /** Without a requested end, it doesn't end before this time either. */
@@ -67,9 +69,7 @@ export function makeScenarioChecker(
       if (ensemble.world.record.notes.length > 0) recordMeasurements(measurements, ensemble.world, checker);
       checkSetupWrites(outcome, scenario, ensemble, checker.state.ghost.committed);
       updateExpectations(outcome, scenario, ensemble, measurements);
-      if (end.recorded?.events === outcome.events) {
-        outcome.matchesRecording = hashText(ensemble.world.hash) === end.recorded.traceHash;
-      }
+      compareWithSavedRun(outcome, end, ensemble);
       checkRunGuard(scenario, ensemble.world.events);
       if (end.settles) settleAtEnd(scenario, { checker, outcome, measurements }, ensemble);
     },
@@ -77,6 +77,11 @@ export function makeScenarioChecker(
     endsAt: (hasPendingWork) => {
       if (isLoopingForever(checker) || measurements.submitted > REQUESTS_MAX) return -Infinity;
       if (outcome.events < end.throughEvent) return Infinity;
+
+      // A saved end says nothing about the script of a run that has diverged.
+      const isCutShort = end.savedHash !== null && outcome.matchesSavedRun !== true && !outcome.scriptDone;
+      if (isCutShort) return Math.max(end.at ?? 0, DURATION_DEFAULTS.runUs);
+
       return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end);
     },
     copy: () => {
@@ -85,6 +90,15 @@ export function makeScenarioChecker(
       return makeScenarioChecker(scenario, { ...copied, checker: copyChecker(checker, rules) }, end);
     },
   };
+}
+
+function compareWithSavedRun(
+  outcome: ExpectationState,
+  { recorded, savedHash }: RequestedEnd,
+  { world }: Ensemble,
+): void {
+  if (recorded?.events === world.events) outcome.matchesSavedRun = hashText(world.hash) === recorded.traceHash;
+  else if (savedHash !== null && hashText(world.hash) === savedHash) outcome.matchesSavedRun = true;
 }
 
 /** Decides the run's end after the last event before its default end. Whoever acts from outside chooses the moment. */
@@ -116,7 +130,7 @@ function endOf(outcome: ExpectationState, hasPendingWork: boolean, { recorded, t
     if (hasPendingWork || outcome.events < recorded.events) return Infinity;
 
     // Once a replay has diverged, the recorded number of events says nothing about where its script ends.
-    const hasDiverged = outcome.matchesRecording === false || outcome.lastEntry > recorded.events;
+    const hasDiverged = outcome.matchesSavedRun === false || outcome.lastEntry > recorded.events;
     if (!hasDiverged) return -Infinity;
   }
 

@@ -37,6 +37,21 @@ describe.for([
   });
 });
 
+const causeIn = (name: string) => reportOn([gunzipSync(readFileSync(`${SAMPLES}two-faults/${name}.txt.gz`))]).rootCause;
+
+test('of two lost leaders, the cause is the one that took longer to replace', () => {
+  expect(causeIn('leader-paused-next-leader-killed')?.title).toBe(
+    'The leader, s2, stopped or was killed, and s3 was already frozen',
+  );
+});
+
+test("an earlier fault that five servers could spare is mentioned, but isn't blamed", () => {
+  expect(causeIn('spare-paused-leader-killed')).toMatchObject({
+    title: expect.stringMatching(/^The leader, s\d, stopped or was killed$/),
+    summary: expect.stringMatching(/had been \w+ since before [\d:]+\.$/),
+  });
+});
+
 type Fault = 'kill' | 'pause';
 
 /** s1 leads, and followers drop out every 30 s until it has no quorum. The last of them is back after `seconds`. */

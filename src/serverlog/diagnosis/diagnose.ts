@@ -5,7 +5,7 @@ import { RULE_WEIGHTS } from '../rules/rule.ts';
 import { between, serversEndMs, type LogTimeline } from '../timeline.ts';
 import { findCauses, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
-import { withEarlierDropouts, type Dropout } from './dropouts.ts';
+import { NO_DROPOUTS, withEarlierDropouts, type EarlierDropouts } from './dropouts.ts';
 import { findEpisodes, recoveryMs, type Episode, type Fault } from './episodes.ts';
 import { excuseExpiries, listExpiries, type Expiries } from './expiries.ts';
 import type { Evidence, Finding } from './finding.ts';
@@ -58,8 +58,7 @@ interface Explanation {
   readonly explained: ReadonlySet<string>;
   /** The cause, followed by the other findings about this incident. */
   readonly findings: readonly Finding[];
-  /** The servers that were already out, and without which the cause would have done less harm. */
-  readonly earlier: readonly Dropout[];
+  readonly earlier: EarlierDropouts;
 }
 
 /** Servers log these when their peers are stopped, whether on purpose or not. */
@@ -193,7 +192,8 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   const hasSteppedDown = lost?.fault !== undefined && lost.majority?.finding.id === 'majority-stopped';
   const lostMajority = losses.length === 0 || hasSteppedDown ? lost?.majority : undefined;
   const majority = lostMajority?.finding ?? null;
-  const earlier = (losses[0] ?? lostMajority)?.earlier ?? [];
+  const [longestLoss] = losses.toSorted((a, b) => lostMs(b) - lostMs(a));
+  const earlier = (longestLoss ?? lostMajority)?.earlier ?? NO_DROPOUTS;
   const combined = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority]), ...absences];
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
@@ -214,6 +214,9 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
     causes.length === 0 && endsOnlySessions(group) ? findSharedExpiry(shown, clues.expiries, timeline) : [];
   for (const id of shared.flatMap(({ explains }) => explains ?? [])) explained.add(id);
 
+  // Of several lost leaders, clients felt most the one that took longest to replace.
+  const priorityOf = (finding: Finding): number =>
+    causeIds.has(finding.id) ? 2 : Number(finding === longestLoss?.finding);
   const ranked = [
     ...misconfigurations,
     ...findings,
@@ -221,16 +224,18 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
     ...ruleFindings(asSightings(involved), involved, timeline),
   ]
     .filter(({ id }) => !explained.has(id))
-    .sort(
-      (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
-    );
+    .sort((a, b) => rankOf(a) - rankOf(b) || priorityOf(b) - priorityOf(a) || a.atMs - b.atMs);
 
   const isSuspicious = causeIds.size > 0 || shared.length > 0;
   return { group, combined, involved, isSuspicious, explained, findings: ranked, earlier };
 }
 
+function lostMs({ sinceMs, untilMs }: DiagnosedLoss): number {
+  return Math.min(untilMs, Number.MAX_SAFE_INTEGER) - sinceMs;
+}
+
 /** Whether one of these servers logged the entry, or is the peer that it names. */
-function isAbout({ server, match }: Fault, dropouts: readonly Dropout[]): boolean {
+function isAbout({ server, match }: Fault, { dropouts }: EarlierDropouts): boolean {
   return dropouts.some(({ name }) => name === server.name || name === `s${match.groups['sid']}`);
 }
 
@@ -264,7 +269,9 @@ function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: Diagnosed
 
   const { server, fromMs, toMs, finding } = ofLeader;
   return {
-    losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding, earlier: [] }],
+    losses: [
+      { leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding, earlier: NO_DROPOUTS },
+    ],
     absences: departures,
   };
 }

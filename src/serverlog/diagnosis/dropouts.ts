@@ -41,6 +41,15 @@ export interface Dropout {
   readonly evidence: readonly Evidence[];
 }
 
+/** The servers that were out before an outage began. */
+export interface EarlierDropouts {
+  readonly dropouts: readonly Dropout[];
+  /** Whether there would have been a quorum with them. */
+  readonly usedUpSpares: boolean;
+}
+
+export const NO_DROPOUTS: EarlierDropouts = { dropouts: [], usedUpSpares: false };
+
 /** The logs that dropouts are read from. `faults` are in the order of their quotes. */
 export interface DiagnosedLogs {
   readonly timeline: LogTimeline;
@@ -84,7 +93,21 @@ function findDropout(name: string, server: LoggedServer, atMs: number, logs: Dia
     return { name, kind: 'stopped', missedMs: firstMissedMs(name, atMs, timeline), hasTimedOut: false, evidence: down };
   }
 
-  return dismissedMs === null ? null : describeDismissed(name, server, dismissedMs, timeout, timeline);
+  if (dismissedMs === null) return findSleepingLeader(name, server, atMs, timeline);
+  return describeDismissed(name, server, dismissedMs, timeout, timeline);
+}
+
+/** Returns a former leader that has logged nothing since before this server took over from it. */
+function findSleepingLeader(name: string, leader: LoggedServer, atMs: number, timeline: LogTimeline): Dropout | null {
+  const term = periodAt(leader, atMs - 1);
+  const former = timeline.servers.find((each) => each.name === name);
+  if (term?.state !== 'leading' || former === undefined || periodAt(former, atMs)?.state !== 'leading') return null;
+
+  const silence = former.silences.find(({ before, after }) => before.atMs < term.fromMs && atMs < after.atMs);
+  if (silence === undefined && former.lastMs >= term.fromMs) return null;
+
+  const kind = silence === undefined ? 'silent' : 'frozen';
+  return { name, kind, missedMs: term.fromMs, hasTimedOut: true, evidence: [] };
 }
 
 /** Returns when the follower's connection ended while the server was leading; null if it lasted, or isn't logged. */
@@ -191,8 +214,12 @@ const STATES: Readonly<Record<DropoutKind, string>> = {
   gone: 'outside the quorum',
 };
 
-/** Returns the cause of an outage, together with the earlier faults that had used up the spare servers. */
-export function withEarlierDropouts(cause: Finding, earlier: readonly Dropout[], timeline: LogTimeline): Finding {
+/** Returns the cause of an outage, together with the earlier faults. They reach its title if they used up the spares. */
+export function withEarlierDropouts(
+  cause: Finding,
+  { dropouts: earlier, usedUpSpares }: EarlierDropouts,
+  timeline: LogTimeline,
+): Finding {
   const [first] = earlier;
   if (first === undefined) return cause;
 
@@ -200,6 +227,8 @@ export function withEarlierDropouts(cause: Finding, earlier: readonly Dropout[],
   const were = earlier.length === 1 ? 'was' : 'were';
   const state = STATES[earlier.every(({ kind }) => kind === first.kind) ? first.kind : 'gone'];
   const histories = earlier.map((each) => `${each.name} had been ${STATES[each.kind]}${sinceText(each, timeline)}`);
+
+  if (!usedUpSpares) return { ...cause, summary: `${cause.summary} ${joinWithAnd(histories)}.`.trimStart() };
 
   // An entry that's quoted alone needs no text, but in a numbered list, every item does.
   const own = cause.evidence.map((each) => ({ ...each, text: each.text || `${cause.title}.` }));

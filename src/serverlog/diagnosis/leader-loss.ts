@@ -20,6 +20,7 @@ import {
   LOSS_REPORT_RULE_IDS,
   type DiagnosedLogs,
   type Dropout,
+  type EarlierDropouts,
 } from './dropouts.ts';
 import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';
 import {
@@ -78,8 +79,7 @@ export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
   /** When the logs next show a leader, or this server's restart; Infinity if they don't. */
   readonly untilMs: number;
   readonly finding: Finding;
-  /** The servers that were out before, if that's why no election could replace the leader. */
-  readonly earlier: readonly Dropout[];
+  readonly earlier: EarlierDropouts;
 }
 
 /** Returns the losses for which the logs show what happened to the leader, in order. */
@@ -116,7 +116,10 @@ export function findLeaderLosses(logs: DiagnosedLogs): DiagnosedLoss[] {
       atMs: loss.atMs,
       untilMs: loss.untilMs,
       finding: withDropoutsAlongside(finding, leader, alongside),
-      earlier: missing.filter((each) => isEarlier(each, loss.atMs)),
+      earlier: {
+        dropouts: loss.dropouts.filter((each) => isEarlier(each, loss.atMs)),
+        usedUpSpares: missing.length > 0 && !costsQuorum(alongside.length + 1, timeline),
+      },
     });
 
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.untilMs < Infinity ? loss.untilMs : 0);

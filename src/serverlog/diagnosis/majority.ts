@@ -11,6 +11,7 @@ import {
   listDropouts,
   type DiagnosedLogs,
   type Dropout,
+  type EarlierDropouts,
 } from './dropouts.ts';
 import { TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import { freezeText, inTimeOrder, stopAdvice, type Evidence, type Finding } from './finding.ts';
@@ -20,8 +21,7 @@ import { ELECTION_START_MS } from './stops.ts';
 export interface LostMajority {
   /** It's about the last servers to drop out, which began the outage. */
   readonly finding: Finding;
-  /** The servers that were out before those. */
-  readonly earlier: readonly Dropout[];
+  readonly earlier: EarlierDropouts;
   /** When the quorum stopped working, which is before anybody noticed. */
   readonly sinceMs: number;
   readonly began?: Onset;
@@ -56,7 +56,8 @@ export function findLostMajority(
   const earlier = all.filter((each) => isEarlier(each, last.missedMs));
   if (!costsQuorum(earlier.length + countOut(last), timeline)) return null;
 
-  const explanation = explainLastDropouts(server, last, earlier.length > 0, timeline);
+  const usedUpSpares = !costsQuorum(countOut(last), timeline);
+  const explanation = explainLastDropouts(server, last, usedUpSpares, timeline);
   const stepsDown: Evidence[] =
     stepDown === undefined
       ? []
@@ -64,7 +65,7 @@ export function findLostMajority(
   const evidence = inTimeOrder([...stepsDown, ...listEvidence(server, last)]);
   const finding = { ...explanation, evidence, bug: null, count: 1, isOver: false, atMs: last.missedMs };
 
-  return { finding, earlier, ...onsetOf(server, last, timeline) };
+  return { finding, earlier: { dropouts: earlier, usedUpSpares }, ...onsetOf(server, last, timeline) };
 }
 
 function findLastDropouts(
@@ -141,9 +142,10 @@ function explainLastDropouts(
   hasEarlier: boolean,
   timeline: LogTimeline,
 ): Explanation {
-  const { dropouts, missedMs } = last;
+  const { dropouts } = last;
+  const { sinceMs } = onsetOf(server, last, timeline);
   const names = nameLastDropouts(last);
-  const when = formatLogSecond(missedMs, timeline);
+  const when = formatLogSecond(sinceMs, timeline);
   const isOne = countOut(last) === 1;
   const areAll = (kind: Dropout['kind']): boolean =>
     dropouts.length > 0 && dropouts.every((each) => each.kind === kind);
@@ -200,14 +202,14 @@ function explainLastDropouts(
   }
 
   const silent = { id: 'majority-silent', weight: 'weak', scenario: 'failures/leader-in-minority' } as const;
-  const checks = `Check ${names}. Look at ${isOne ? 'its GC log, disk' : 'their GC logs, disks'}, and VM pauses up to ${when}`;
+  const checks = `Check ${names}. Look at ${isOne ? 'its GC log, disk' : 'their GC logs, disks'}, and VM pauses around ${when}`;
   if (areAll('frozen')) {
     const resumedMs = Math.min(...dropouts.map((each) => each.resumedMs ?? Infinity));
     return {
       ...silent,
       ...tell(
-        `${names} ${freezeText(resumedMs - onsetOf(server, last, timeline).sinceMs)}`,
-        'A running follower would have noticed at once that it had lost its leader.',
+        `${names} ${freezeText(resumedMs - sinceMs)}`,
+        `${isOne ? 'It' : 'They'} noticed the lost connection only long after the leader had timed out.`,
       ),
       steps: [`${checks}.`],
       explains: ['follower-silent', 'leader-closed', 'leader-reset'],

@@ -20,7 +20,7 @@ function describeSavedRun(run: Run, simulation: ScenarioSimulation, isOver: bool
 
   // A recording has no verdict to compare with, so the same trace proves nothing about that.
   if (run.recorded !== null) {
-    return describeOtherVersion('recording', run.recorded.version, monitor.outcome.matchesRecording === false);
+    return describeOtherVersion('recording', run.recorded.version, monitor.outcome.matchesSavedRun === false);
   }
 
   const { traceVersion = null, traceHash, seed } = run.scenario.document;
@@ -32,7 +32,7 @@ function describeSavedRun(run: Run, simulation: ScenarioSimulation, isOver: bool
   if (traceHash === hashText(ensemble.world.hash) && hasSavedViolations(run, simulation)) return null;
 
   // The page can play on after a run's end, where another hash proves nothing.
-  const isAtEnd = isOver && ensemble.world.now <= monitor.endsAt(false);
+  const isAtEnd = isOver && ensemble.world.now <= Math.max(monitor.endsAt(false), monitor.outcome.quietSince ?? 0);
   return describeOtherVersion('file', traceVersion, traceHash !== undefined && isAtEnd);
 }
 
