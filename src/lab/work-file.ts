@@ -49,8 +49,9 @@ export function parseWorkFile(text: string): ParsedWorkFile {
     return { problem: 'not-json' };
   }
 
-  if (z.object({ formatVersion: z.number().gt(WORK_FILE_VERSION) }).safeParse(value).success)
+  if (z.object({ formatVersion: z.number().gt(WORK_FILE_VERSION) }).safeParse(value).success) {
     return { problem: 'newer' };
+  }
 
   const parsed = workFileSchema.safeParse(value);
   return parsed.success
