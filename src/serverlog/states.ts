@@ -112,6 +112,7 @@ export function recordFacts(source: LogSource, { atMs, context }: ServerLogEntry
   return news.length;
 }
 
+const REPLACED = '';
 const HANDLER_THREAD = /LearnerHandler-\S*?\/\S+?:\d+(?!:?\d)/;
 
 /**
@@ -125,11 +126,14 @@ function nameFollower(fact: LoggedFact, { handlers }: LogSource, context: string
   if (thread === undefined) return fact.about === '' ? null : fact;
 
   if (fact.shows === 'follower') {
+    // A follower that reconnects may be back before its former thread has ended.
+    for (const [other, name] of handlers) if (name === fact.about) handlers.set(other, REPLACED);
     handlers.set(thread, fact.about);
     return fact;
   }
 
-  const about = fact.about === '' ? handlers.get(thread) : fact.about;
+  const served = handlers.get(thread);
   handlers.delete(thread);
-  return about === undefined ? null : { ...fact, about };
+  const about = fact.about === '' ? served : fact.about;
+  return about === undefined || served === REPLACED ? null : { ...fact, about };
 }

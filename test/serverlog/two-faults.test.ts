@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { outageMs } from '../../src/serverlog/diagnosis/outages.ts';
 import { explainMissingRootCause } from '../../src/serverlog/report.ts';
-import { follows, info, leads, losesLeader, refusedBy, warn } from './entries.ts';
+import { follows, info, killed, leads, losesLeader, refusedBy, warn } from './entries.ts';
 import { reportOn, SAMPLES } from './read.ts';
 
 const TIMEOUT = 'java.net.SocketTimeoutException: Read timed out';
@@ -114,6 +114,18 @@ test("a closed connection that the logs don't explain isn't blamed on the server
   expect(reportOn([leader.replace(refusedBy(61, 1, 3), '')]).rootCause?.title).toBe(
     'The leader, s1, lost its connection to s3, and s2 was already down',
   );
+});
+
+test("a follower that's back before its former thread ends isn't out", () => {
+  const inThread = (port: number, entry: string): string =>
+    entry.replace('[main:', `[LearnerHandler-/192.0.2.1:${port}:`);
+  const joins = (at: number, port: number): string => inThread(port, info(at, 3, 'Follower sid: 1 : info : x'));
+  const goodbye = inThread(4001, warn(60, 3, '******* GOODBYE /192.0.2.1:4001 ********'));
+  const [, s2 = '', s3 = ''] = killed({
+    s3: joins(1, 4001) + joins(55, 4002) + goodbye,
+    after: refusedBy(100, 2, 3) + leads(130, 2),
+  });
+  expect(reportOn([s2, s3]).rootCause?.title).toBe('The leader, s3, stopped or was killed');
 });
 
 describe('"no incident" needs a timeline without one', () => {
