@@ -4,13 +4,8 @@
  */
 
 import { setEntry, withSeed } from '../scenario/edit-entry.ts';
-import {
-  readScenarioYaml,
-  withValues,
-  parseSeedRange,
-  type ScenarioYaml,
-  type SeedRange,
-} from '../scenario/variables.ts';
+import { parseSeedRange, type ScenarioYaml, type SeedRange } from '../scenario/experiment-keys.ts';
+import { readScenarioYaml, withValues } from '../scenario/variables.ts';
 import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
 
 /** A number or a duration in the text that could become a variable. */

@@ -5,19 +5,13 @@ import { formatCount, pluralize } from '../base/english.ts';
 import { isObjectSource } from '../base/place.ts';
 import { isCommandOf } from '../measurements/command-names.ts';
 import { expectedCondition } from '../scenario/expected-condition.ts';
+import type { ScenarioYaml, SeedRange, Variable } from '../scenario/experiment-keys.ts';
 import { defaultScenarioName } from '../scenario/header.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames } from '../scenario/readings.ts';
 import { timingOf } from '../scenario/timing.ts';
-import {
-  overrideVariables,
-  readScenarioYaml,
-  withValues,
-  type ScenarioYaml,
-  type SeedRange,
-  type Variable,
-} from '../scenario/variables.ts';
+import { overrideVariables, readScenarioYaml, withValues } from '../scenario/variables.ts';
 import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
 import { measureReadings } from '../simulation/readings.ts';

@@ -3,7 +3,7 @@
  * anything.
  */
 
-import type { Variable } from '../scenario/variables.ts';
+import type { Variable } from '../scenario/experiment-keys.ts';
 import type { MeasuredValue, MeasurementKind, MeasurementUnit } from '../text/measurements.ts';
 import type { Experiment } from './experiment.ts';
 import { emptyOutcome, type RunOutcome } from './outcome.ts';

@@ -18,9 +18,9 @@ import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summar
 import { formatCsv, tabulate } from '../experiment/table.ts';
 import { findBlamedBugs } from '../explain/blamed-bugs.ts';
 import { runToCompletion } from '../explain/run-in-slices.ts';
+import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/experiment-keys.ts';
 import { unknownNameMessage } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
-import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/variables.ts';
 import { withOtherErrors } from '../simulation/other-errors.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from './client/arguments.ts';

@@ -14,6 +14,7 @@ import { RELEASE_PRESETS } from '../mutations/presets.ts';
 import { CONDITION_FORMS, NEGATED_FORM } from './condition.ts';
 import { scenarioDocumentSchema } from './document.ts';
 import { listVerbExamples } from './examples.ts';
+import { EXPERIMENT_KEYS } from './experiment-keys.ts';
 import { ALL_MODIFIERS } from './modifier-names.ts';
 import {
   actionModifiersOf,
@@ -26,7 +27,6 @@ import {
   type LineModifier,
 } from './modifiers.ts';
 import { NAME_PATTERN } from './scalars.ts';
-import { EXPERIMENT_KEYS } from './variables.ts';
 import { BARE_VERBS, verbSchema } from './verb-schema.ts';
 
 type Json = Record<string, unknown>;

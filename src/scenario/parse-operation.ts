@@ -11,9 +11,9 @@ import { parseCommand } from '../zookeeper/client/zkcli.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
 import { inputErrorAt } from './error-with-fix.ts';
 import { OPERATION_EXAMPLES } from './examples.ts';
+import { BUILT_IN_VARIABLES } from './experiment-keys.ts';
 import { describeFoundValue } from './input-error.ts';
 import { operationError } from './operation-error.ts';
-import { BUILT_IN_VARIABLES } from './variables.ts';
 import { siblingPath, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 
 interface OperationModifiers {

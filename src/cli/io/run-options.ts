@@ -11,11 +11,12 @@ import { applyMutations, MutationConflict, type Mutation } from '../../mutations
 import { isPreset, presetMutations, RELEASE_PRESETS } from '../../mutations/presets.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
 import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
+import type { Variable } from '../../scenario/experiment-keys.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { findMeantRange } from '../../scenario/seed-range.ts';
-import { readScenarioYaml, type Variable } from '../../scenario/variables.ts';
+import { readScenarioYaml } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';

@@ -1,17 +1,12 @@
 /** Reads `--set`, which picks the values of an experiment's variables and of programs' options. */
 
 import { pluralize } from '../../base/english.ts';
+import type { ScenarioYaml, Variable } from '../../scenario/experiment-keys.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { listOptions, withOption } from '../../scenario/programs/options.ts';
 import { isRecordingFile } from '../../scenario/recording-format.ts';
-import {
-  overrideVariables,
-  readScenarioYaml,
-  withValues,
-  type ScenarioYaml,
-  type Variable,
-} from '../../scenario/variables.ts';
+import { overrideVariables, readScenarioYaml, withValues } from '../../scenario/variables.ts';
 import { formatSetFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
 

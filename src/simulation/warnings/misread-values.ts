@@ -5,12 +5,12 @@ import { replacePathNames } from '../../actions/named-paths.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { closestMatch } from '../../base/text.ts';
 import { expectedCondition } from '../../scenario/expected-condition.ts';
+import { applyExperimentKeys, type ScenarioYaml } from '../../scenario/experiment-keys.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { programFilesOf } from '../../scenario/programs/client-programs.ts';
 import { adviseOnExpectedResult } from '../../scenario/result-match.ts';
-import { readScenarioYaml, type ScenarioYaml } from '../../scenario/variables.ts';
-import { isRecord, siblingPath, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
+import { isRecord, readYaml, siblingPath, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
 import type { RunWarning } from './warning.ts';
 
 /** A number with commas, such as 1,000, where commas separate a list's entries. In `100,200,300`, they're meant to. */
@@ -148,7 +148,8 @@ function misreadText({ source, file, lines }: Scenario): RunWarning[] {
   const added = addedServerNames(lines);
   if (!/\d,\d{3}/.test(source) && !(added.length > 0 && source.includes('repeat'))) return [];
 
-  const yaml = readScenarioYaml(source, file);
+  // Converting an earlier version's file affects neither warning, and would add the schema to the first download.
+  const yaml = applyExperimentKeys(readYaml(source, file));
   const visit = (value: unknown, path: YamlPath): RunWarning[] => {
     if (path.at(-1) === 'repeat') {
       const earlier = addedServerNames(lines.filter((line) => Number(line.path[1]) < Number(path[1])));
