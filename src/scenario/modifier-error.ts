@@ -6,11 +6,11 @@
 import { ROLE_NAMES } from '../actions/server-ref.ts';
 import { joinWithAnd } from '../base/english.ts';
 import { reword } from './condition-rewordings.ts';
+import { isConditionText } from './condition-text.ts';
 import { parseCondition, affirmed } from './condition.ts';
 import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
 import { isOperation } from './operation-error.ts';
-import { parseThreshold } from './workloads/measurement-names.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 
 const LASTING_DISCONNECTION = 'To keep a client away for a time, use "cut-off"';
@@ -25,14 +25,6 @@ const INSTEAD_OF_FOR = new Map([
   ['until', `To limit the wait, use "within". To see that a condition lasts, list it under "always"`],
   ['check', 'Put a "wait" before it, or list the condition under "always" to check it after every event'],
 ]);
-
-export function isConditionText(value: unknown): boolean {
-  const texts: readonly unknown[] = [value].flat();
-  return (
-    texts.length > 0 &&
-    texts.every((text) => typeof text === 'string' && (parseCondition(text) ?? parseThreshold(text)) !== null)
-  );
-}
 
 /** `path` is that of the line. */
 export function missingActorError(yaml: ParsedYaml, path: YamlPath): InputError {
