@@ -1,12 +1,13 @@
 import { appendFileSync, linkSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { allCommands, zablab } from '../support/command-line.ts';
+import { openHuntFolder, readSavedHunt } from '../../src/cli/hunt/output-directory.ts';
+import { allCommands, memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 
 const TEXT = readFileSync('test/kept/ack-before-fsync.yaml', 'utf8');
 /** Every other flag that takes a file writes it, so a new one is tested without being listed. */
-const NOT_REFUSED = /--(script|bug|bug-file|mutate|program|results)$/;
+const NOT_REFUSED = /--(script|bug|bug-file|program|results)$/;
 const OUTPUTS = allCommands()
   .flatMap(({ name, command }) =>
     command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])),
@@ -59,7 +60,7 @@ test('a report replaces an earlier one without copies', async () => {
   expect(readdirSync(folder)).toEqual(files);
 });
 
-test("a student's next test keeps a copy of only the runs that they've edited", async () => {
+test('the next grading keeps a copy of only the runs that someone has edited', async () => {
   const [folder, out] = [newFolder(), newFolder()];
   writeFileSync(join(folder, 'vote.ts'), readFileSync('docs/labs/01-who-should-lead/starter.ts'));
   const exports = ['csv', 'moodle', 'junit', 'words', 'gradescope'].flatMap((flag) => [`--${flag}`, join(out, flag)]);
@@ -71,6 +72,22 @@ test("a student's next test keeps a copy of only the runs that they've edited", 
   const run = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
   appendFileSync(join(out, run), '# mine\n');
   expect(await grade('2')).toEqual([`${run}.orig`]);
+});
+
+test.for([
+  ['', 0],
+  ['# mine\n', 1],
+] as const)('a hunt copies a counterexample only if it was edited, even two resumes ago: %j', ([edit, copies]) => {
+  const folder = newFolder();
+  const open = () => openHuntFolder(folder, memoryTerminal({ out: '', err: '' }));
+  const listFiles = (ending: string) => readdirSync(folder).filter((name) => name.endsWith(ending));
+  const json = readSavedHunt('test/kept/hunt-0.7.0');
+  open().write(json);
+  appendFileSync(join(folder, listFiles('.yaml')[0]!), edit);
+
+  open().write(readSavedHunt(folder));
+  open().write({ ...json, found: [] });
+  expect([listFiles('.yaml').length, listFiles('.orig').length]).toEqual([0, copies]);
 });
 
 test('a wildcard after --junit loses no scenario', async () => {

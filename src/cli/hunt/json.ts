@@ -207,6 +207,8 @@ export const huntJson = z.strictObject({
     .array(z.strictObject({ kind: z.enum(['crash', 'hang']), message: z.string(), seeds: z.array(count).readonly() }))
     .default([]),
   chunks: z.array(chunk),
+  /** Hashes of the scenario files as the hunt wrote them, to tell which have been edited. Only in hunt.json. */
+  fileHashes: z.array(count).optional(),
   /** Hashes of the abstract states, needed to merge reports. Only hunt.json has them. */
   states: z.array(z.int()).optional(),
   /**

@@ -91,7 +91,14 @@ export function describeHuntSettings({ preset, mutations, strategy, properties, 
 }
 
 function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
-  const { effects: _effects, against: _against, changedRun: _run, changedRunFailure: _failure, ...head } = first;
+  const {
+    effects: _effects,
+    against: _against,
+    changedRun: _run,
+    changedRunFailure: _failure,
+    fileHashes: _hashes,
+    ...head
+  } = first;
   const chunks = sortChunksBySeed(selectDisjointChunks(thisBuildFirst(hunts.flatMap((hunt) => hunt.chunks))));
   const found = new Map<string, HuntJson['found'][number]>();
   for (const each of thisBuildFirst(hunts.flatMap((hunt) => hunt.found))) {

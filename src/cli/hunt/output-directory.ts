@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { hashString } from '../../base/hash.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
 import {
@@ -57,11 +58,15 @@ export function openHuntFolder(folder: string, terminal: Terminal): HuntFolder {
   ensureWritableDirectory('--out', folder);
   const earlier = existsSync(join(folder, HUNT_FILE)) ? readSavedHunt(folder) : null;
   let written = earlier === null ? new Map<string, string>() : splitOffFiles(earlier).files;
+  // The hunt goes on with an edited text, but that never becomes its own.
+  const edited = [...written.values()].filter((text) => earlier?.fileHashes?.includes(hashString(text)) !== true);
+  const ownTextsOf = (files: ReadonlyMap<string, string>): string[] =>
+    [...files.values()].filter((text) => !edited.includes(text));
   const scenarioFile = (name: string): EditableOutput => ({
     flag: '--out',
     path: join(folder, name),
     format: EDITABLE_FORMATS.scenario,
-    ownTexts: [...written.values()],
+    ownTexts: ownTextsOf(written),
   });
 
   return {
@@ -71,7 +76,7 @@ export function openHuntFolder(folder: string, terminal: Terminal): HuntFolder {
       for (const [name, text] of files) writeEditableOutput(scenarioFile(name), text, terminal);
       writeOutput(
         { flag: '--out', path: join(folder, HUNT_FILE), format: RESULT_FORMATS.json },
-        `${JSON.stringify(record, null, 1)}\n`,
+        `${JSON.stringify({ ...record, fileHashes: ownTextsOf(files).map(hashString) }, null, 1)}\n`,
       );
       for (const old of written.keys()) if (!files.has(old)) removeEditableOutput(scenarioFile(old), terminal);
       written = files;
