@@ -1,6 +1,6 @@
 // A student's own test retries the last failure first, and keeps it until it passes.
 
-import { cpSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { gradingReportJson } from '../../src/cli/lab/json.ts';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
@@ -53,6 +53,18 @@ test('a failure that still happens comes first with its prints, and stands besid
   const passing = await grade(CORRECT);
   expect(passing.out).toMatch(/^The run that failed last time passes now\./);
   expect([existsSync(KEPT_RUN), existsSync(RECORD)]).toEqual([false, false]);
+});
+
+test.for(['', '# mine\n'])('a last failure that passes leaves a copy only if it was edited: %j', async (edit) => {
+  enterPractice();
+  rmSync(KEPT_RUN);
+  await grade(NO_QUORUM);
+  appendFileSync(KEPT_RUN, edit);
+
+  // After this, the saved grade doesn't have the run.
+  await grade('const');
+  await grade(CORRECT);
+  expect([existsSync(KEPT_RUN), existsSync(`${KEPT_RUN}.orig`)]).toEqual([false, edit !== '']);
 });
 
 test("the last failure outlasts a change of the directory's name", async () => {

@@ -8,9 +8,9 @@ import { removeOutput, writeOutput } from '../io/output.ts';
 import { isFolder } from '../io/scenario-files.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 
-/** A scenario's file name with the title of the item that it failed, or a run of lab 7. */
+/** A scenario's file name with the title of the item that it failed and the hash of its text, or a run of lab 7. */
 const recordSchema = z.union([
-  z.object({ title: z.string(), name: z.string() }),
+  z.object({ title: z.string(), name: z.string(), hash: z.optional(z.int()) }),
   z.object({ step: z.int(), seed: z.int() }),
 ]);
 

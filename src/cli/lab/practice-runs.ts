@@ -5,6 +5,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
+import { hashString } from '../../base/hash.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
 import { findLastFailure, isSameRun, keepsLastFailure, toTest, type LastFailure } from '../../lab/last-failure.ts';
@@ -51,10 +52,13 @@ export function openPracticeRuns(out: string, submission: StudentFile, terminal:
       ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal)
       : null;
 
-  // The last failure may be older than the saved grade. It's the student's test, and goes once it passes.
+  // The last failure may be older than the saved grade. Its record says whether it's still as it was saved.
   const saved = savedScenarios(readSavedGrade(savedGradeFile(out, submission).path));
   const ownTexts = saved.map((scenario) => formatRun(scenario, studentFile));
-  if (lastFailure !== null) ownTexts.push(readFileSync(lastFailure.file, 'utf8'));
+  if (lastFailure !== null && recorded !== null && 'name' in recorded) {
+    const text = readFileSync(lastFailure.file, 'utf8');
+    if (hashString(text) === recorded.hash) ownTexts.push(text);
+  }
 
   const lastSeed = recorded !== null && 'seed' in recorded ? recorded : null;
   return { record, studentFile, lastFailure, lastSeed, ownTexts };
@@ -117,7 +121,12 @@ function recordLastFailure(
 ): void {
   const title = findLastFailure(marks)?.title;
   const file = files[marks.findIndex((mark) => mark.title === title)] ?? null;
-  saveFailureRecord(record, title === undefined || file === null ? null : { title, name: basename(file) });
+  saveFailureRecord(
+    record,
+    title === undefined || file === null
+      ? null
+      : { title, name: basename(file), hash: hashString(readFileSync(file, 'utf8')) },
+  );
 }
 
 /** Returns null if the file is damaged, or if the student has dropped the failure by deleting it. */
