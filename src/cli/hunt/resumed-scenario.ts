@@ -6,31 +6,51 @@ import { convertMeanings } from '../../scenario/former/stored-text.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
-import { readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
+import { isSameValue, readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
 import { fixedEnsembleOf, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
 import type { HuntJson } from './json.ts';
 import { isFromThisBuild } from './other-builds.ts';
 import { scriptKey } from './script-key.ts';
 
+export interface RewrittenScenario {
+  readonly current: HuntBaseScenario;
+  /** The same for its text in scenarios/earlier, if it has one. */
+  readonly earlier: HuntBaseScenario | null;
+  readonly hasVariables: boolean;
+}
+
 /**
- * Returns the saved hunt's script or ensemble, if it replaces `current`. Returns null if they're the same, or if a
- * rewrite can't explain the difference.
+ * Returns the saved hunt's script or ensemble, if it replaces the current one. Returns null if they're the same, or if
+ * a rewrite can't explain the difference.
  */
 export function findSavedBase(
-  current: HuntBaseScenario,
+  { current, earlier, hasVariables }: RewrittenScenario,
   saved: HuntJson,
   set: readonly string[],
 ): HuntBaseScenario | null {
   const { preset, mutations, script, given } = saved;
   if (saved.chunks.every(isFromThisBuild)) return null;
 
+  const versions = earlier === null ? [current] : [current, earlier];
   if (current.script !== undefined) {
-    if (script === undefined || changesOption(script, set)) return null;
-    return scriptKey(script) === scriptKey(current.script) ? null : { preset, mutations, ensemble: null, script };
+    if (script === undefined || scriptKey(script) === scriptKey(current.script)) return null;
+
+    // A variable's value can be anywhere in the text, so another value would pass for an edit.
+    const mayBeEdited = !hasVariables && !changesOption(script, set);
+    const isSameScenario = versions.some(
+      ({ script: text = '' }) =>
+        scriptKey(text) === scriptKey(script) || (mayBeEdited && titleOf(text) === titleOf(script)),
+    );
+    return isSameScenario ? { preset, mutations, ensemble: null, script } : null;
   }
 
   if (given === null || JSON.stringify(given) === JSON.stringify(current.ensemble?.head)) return null;
+  if (!versions.some(({ ensemble }) => isSameValue(given, ensemble?.head))) return null;
   return { preset, mutations, ensemble: fixedEnsembleOf(parseScenario(JSON.stringify(given), 'hunt.json')) };
+}
+
+function titleOf(script: string): unknown {
+  return valueAt(readPlainOrNull(script), ['name']);
 }
 
 /** Returns the scenario's text with the saved hunt's timing, unless it names its own. */

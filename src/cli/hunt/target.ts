@@ -1,6 +1,7 @@
 /** Reads the scenario or link that `zablab hunt` was given. */
 
 import { escapeControlChars } from '../../base/text.ts';
+import { resolveLinkedName } from '../../scenario/former/linked-texts.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
@@ -11,9 +12,14 @@ import { expectedViolations } from '../../simulation/outcome.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { parseRunOptions } from '../io/run-options.ts';
-import { readScenarioOrExperiment, wholeFileLocation, type ScenarioInput } from '../io/scenario-input.ts';
+import {
+  readBuiltInScenario,
+  readScenarioOrExperiment,
+  wholeFileLocation,
+  type ScenarioInput,
+} from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { selectSetting } from '../io/variables.ts';
+import { readExperimentKeys, selectSetting } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
@@ -49,14 +55,12 @@ export async function readHuntTarget(
   }
 
   const input = await readScenarioOrExperiment(named, terminal);
-  const selected = selectSetting(input, set);
-  const target = await checkTarget(
-    named,
-    { ...selected, text: withSavedTiming(withSavedMeanings(selected.text, saved), saved) },
-    flags,
-    terminal,
-  );
-  const base = saved === null || input.builtIn === undefined ? null : findSavedBase(target.base, saved, set);
+  const target = await checkTarget(named, selectHunted(input, flags, saved), flags, terminal);
+  if (saved === null || input.builtIn === undefined) return target;
+
+  const earlier = readEarlierBase(input.builtIn, input, flags, saved);
+  const hasVariables = readExperimentKeys(input).variables.length > 0;
+  const base = findSavedBase({ current: target.base, earlier, hasVariables }, saved, set);
   if (base === null) return target;
 
   const part = base.script === undefined ? 'ensemble' : 'script';
@@ -64,6 +68,27 @@ export async function readHuntTarget(
     `${input.builtIn} differs from what this hunt began with, so the hunt continues with its saved ${part}.\n`,
   );
   return { ...target, base };
+}
+
+/** Returns the setting that `--set` picks, with the defaults that the saved hunt began with. */
+function selectHunted(input: ScenarioInput, { set = [] }: HuntFlags, saved: HuntJson | null): ScenarioInput {
+  const selected = selectSetting(input, set);
+  return { ...selected, text: withSavedTiming(withSavedMeanings(selected.text, saved), saved) };
+}
+
+/** Returns what this command would take from a built-in scenario's earlier text; null if it has none that fits. */
+function readEarlierBase(id: string, input: ScenarioInput, flags: HuntFlags, saved: HuntJson): HuntBaseScenario | null {
+  const name = resolveLinkedName(id, saved.chunks[0]?.build ?? null);
+  if (name === id) return null;
+
+  try {
+    const earlier = { ...input, text: readBuiltInScenario(name) };
+    return readBase(selectHunted(earlier, flags, saved), flags.fromScript === true);
+  } catch (error) {
+    // Only today's text may have the option that `--set` names.
+    if (error instanceof InputError) return null;
+    throw error;
+  }
 }
 
 /** Returns what a hunt takes from a scenario: its whole script, or only its ensemble. */

@@ -55,16 +55,32 @@ test('a hunt that took only the ensemble of a rewritten scenario resumes with th
     join(folder, 'hunt.json'),
     JSON.stringify({ ...saved, chunks: [{ ...saved.chunks[0], build: '0.8.0' }] }),
   );
+  expect(await hunt(folder, 'failures/leader-crash', '--seeds 1..2 --resume')).toMatchObject({ code: 2 });
   expect(await resume()).toMatchObject({ code: 0, err: expect.stringContaining('its saved ensemble') });
   expect(readHunt(folder)).toMatchObject({ given: saved.given, runs: 2 });
 });
 
 test.for([
+  ['apps/lock', '--resume'],
   ['basics/live-ensemble', '--resume'],
   ['apps/configuration', '--resume --set compareZxids=false'],
   ['apps/configuration', '--resume --preset 3.9.5'],
 ])('it refuses to continue as %s %s', async ([named, flags]) => {
   const ran = await hunt(copyOldHunt(), named!, `--seeds 1..6 ${flags}`);
+  expect(ran).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
+});
+
+test("it refuses another value of an experiment's variable", async () => {
+  const folder = newFolder();
+  const flags = '--seeds 1..1 --set watchers=1 --set backoff=';
+  await hunt(folder, 'experiments/watch-storm', `${flags}0`);
+  const saved = readHunt(folder);
+  writeFileSync(
+    join(folder, 'hunt.json'),
+    JSON.stringify({ ...saved, chunks: [{ ...saved.chunks[0], build: `${saved.version}-other` }] }),
+  );
+
+  const ran = await hunt(folder, 'experiments/watch-storm', `${flags}500 --resume`);
   expect(ran).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
 });
 
