@@ -66,6 +66,12 @@ test('the earlier file stays until the new one is whole', () => {
   expect(files()).toEqual({ a: 'new' });
 });
 
+test('the error for a link into a missing directory names that directory', () => {
+  const link = join(newFolder(), 'link');
+  symlinkSync(join('missing', 'a'), link);
+  expect(() => writeOutput(junit(link), 'new')).toThrow(/missing\/\.'\)/);
+});
+
 test('symbolic links, permissions, and devices survive', () => {
   const { folder, path, files } = folderWith('');
   chmodSync(path, 0o660);

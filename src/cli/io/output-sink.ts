@@ -103,7 +103,7 @@ function inheritedDescriptor(path: string): number | null {
 }
 
 /** Returns the file that a symbolic link leads to, even if it doesn't exist yet. */
-function followLinks(path: string): string {
+export function followLinks(path: string): string {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return path;
   return followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path)));
 }

@@ -10,7 +10,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 import { readFilePart } from '../operate/read-chunks.ts';
 import type { EditableFormat, OutputFormat, ResultFormat } from './output-formats.ts';
-import { isReplaced, openInPlace, openOutputSink, type OutputSink } from './output-sink.ts';
+import { followLinks, isReplaced, openInPlace, openOutputSink, type OutputSink } from './output-sink.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Output<Format extends OutputFormat = OutputFormat> {
@@ -40,7 +40,7 @@ export function assertWritable(output: Output): void {
   const isForeign = withOutputErrors(output, () => {
     const there = statSync(path, { throwIfNoEntry: false });
     if (there?.isDirectory() === true) throw new Error('it is a directory');
-    accessSync(there === undefined ? `${dirname(path)}/.` : path, constants.W_OK);
+    accessSync(there === undefined ? `${dirname(followLinks(path))}/.` : path, constants.W_OK);
     return holdsOtherFormat(output);
   });
 
