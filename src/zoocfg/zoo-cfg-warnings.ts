@@ -69,8 +69,8 @@ export function findZooCfgWarnings(
 }
 
 /**
- * QuorumHierarchical adds up a group's weights whether or not its IDs have servers. Zablab doesn't, so that recordings
- * replay as they ran.
+ * QuorumHierarchical adds up a group's weights whether or not its IDs have servers. Zablab counts only those
+ * that do.
  */
 export function findWeightsWithoutServer(values: Values): string[] {
   return [...values].flatMap(([key, value]) =>

@@ -106,7 +106,7 @@ test("a group's reports are added up", async () => {
   expect(await measure(keys, ['wait: 6s'])).toMatchObject({ 'w n': 2, 'highest w n': 10, 'w1 reports n': 1 });
 });
 
-test("idle clients' sessions are measured, and their CSV columns come last", async () => {
+test("idle clients' sessions are measured, and have CSV columns", async () => {
   const keys = [
     'clients: [{ name: app, count: 4 }]',
     'show: [app expired, app disconnections, app1 disconnected, app2 disconnected, app3 disconnected]',

@@ -104,9 +104,10 @@ test('a request for every part of a frame is within the limits', () => {
   expect(() => checkLimits({ type: 'frame', to: { time: 5 }, frameRequest: ALL })).not.toThrow();
 });
 
-test.for(['over.0.0.-1.5', 'over.0.0.0.1e300', 'over.0.0.0.x'])(
+test.for(['over-0.0.0.-1.5', 'over-0.0.0.0.1e300', 'over-0.0.0.0.x'])(
   'invalid lesson progress in a link never reaches the worker: %s',
   (text) => {
+    expect(parseLessonProgress('over-0.0.0.0.5')).not.toBeNull();
     expect(parseLessonProgress(text)).toBeNull();
   },
 );

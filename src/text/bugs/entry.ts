@@ -6,7 +6,6 @@ import { MUTATION_TEXT } from './descriptions.ts';
 export interface BugCatalogEntry {
   readonly id: string;
   readonly slug: string;
-  /** Letter and number of the bug in the catalog. */
   /** Numbers of other issues that report the same bug. */
   readonly issues: readonly number[];
   readonly title: string;
