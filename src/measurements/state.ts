@@ -130,10 +130,10 @@ export function requestSamples({ samples, waiting }: MeasurementState): RequestS
   return [...listSamples(samples), ...waiting.values()].filter(({ workload }) => workload !== NO_WORKLOAD);
 }
 
-/** Returns when the last workload with `for` ends or has ended; 0 if there's none. */
-export function lastWorkloadEndsAt({ workloads }: MeasurementState): number {
+/** Returns when the last workload with `for` ends or has ended on a client that's up; 0 if there's none. */
+export function lastWorkloadEndsAt({ workloads }: MeasurementState, isUp: (node: number) => boolean): number {
   const clients = [...workloads.values()].flatMap((tally) => (tally.isScripted ? [...tally.clients.values()] : []));
-  return clients.reduce((last, { to }) => (to === Infinity ? last : Math.max(last, to)), 0);
+  return clients.reduce((last, { node, to }) => (to === Infinity || !isUp(node) ? last : Math.max(last, to)), 0);
 }
 
 /** Updates the state with the latest event, which the checker has already seen. */

@@ -2,13 +2,11 @@
 
 import { predates } from '../base/version.ts';
 import type { TimingName } from '../ensemble/timing.ts';
+import { isEarlierCounterexample, MEANINGS_SINCE } from './former/meanings-version.ts';
 import { contentStart, indentOfKeys, topLevelKeys } from './header.ts';
 import { alignWhitespace } from './whitespace.ts';
 
 const SIMPLE_TIMING_ENTRY = 'timing: simple';
-
-/** The first version whose default is realistic timing. */
-const REALISTIC_SINCE = '0.17.0';
 
 /** YAML's optional marker for the end of a document. */
 const DOCUMENT_END = /^\.\.\.(?=\s|$)/m;
@@ -19,7 +17,7 @@ export function timingOf({ timing }: { readonly timing?: TimingName | undefined 
 
 /** Whether a run that this version saved has simple timing, unless it names another. Null counts as today's version. */
 export function defaultsToSimpleTiming(version: string | null): boolean {
-  return predates(version, REALISTIC_SINCE);
+  return predates(version, MEANINGS_SINCE);
 }
 
 /**
@@ -27,11 +25,10 @@ export function defaultsToSimpleTiming(version: string | null): boolean {
  * so do explorations, which write a schedule, and graders. Whatever is saved from these keys then keeps the timing.
  */
 export function withImpliedTiming(keys: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  const { timing, schedule, studentFile, traceHash, traceVersion } = keys;
+  const { timing, schedule, studentFile } = keys;
   if (timing !== undefined) return keys;
 
-  // The oldest counterexamples have a hash, but no version.
-  const isEarlier = typeof traceVersion === 'string' ? defaultsToSimpleTiming(traceVersion) : traceHash !== undefined;
+  const isEarlier = isEarlierCounterexample(keys);
   return isEarlier || schedule !== undefined || studentFile !== undefined ? { ...keys, timing: 'simple' } : keys;
 }
 

@@ -105,6 +105,17 @@ test.for([
   expect(result.warnings.map((each) => each.text).join()).not.toContain('rejection');
 });
 
+test('a rejection that I-APP excuses keeps its warning', () => {
+  const source = withBody('zk.sleep(1).then(() => typo); await zk.sleep(100);');
+  const graded = runText(scenarioWith(source), { excusesLapses: true });
+  const earlier = runProgram(source, { traceVersion: '0.16.0' });
+
+  for (const { violation, result } of [graded, earlier]) {
+    expect(violation).toBeNull();
+    expect(result.warnings.map(({ text }) => text).join()).toContain('unhandled rejection');
+  }
+});
+
 test.for([
   [`await zk.measure('reads', () => typo).catch(() => {});`, 'measured request at app.ts:2: ReferenceError'],
   [`await zk.exists('/a/');`, 'app.ts:2: Java\'s client would reject the path "/a/", because it ends with a slash'],

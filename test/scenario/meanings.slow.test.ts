@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import { qualityOf } from '../../src/kernel/link-path.ts';
 import { convertStoredText } from '../../src/scenario/former/stored-text.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { prepareShrinkJob } from '../../src/search/shrink/shrink.ts';
+import { writeSweptText } from '../../src/search/sweep/swept-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
@@ -97,4 +99,16 @@ test.for(['former-meanings-0.16.0.fragment', 'former-meanings-0.16.0.yaml'])('%s
   const { out } = await zablab(['run', name.endsWith('yaml') ? file : stored, '--json']);
 
   expect(JSON.parse(out)).toMatchObject({ traceHash: /(?:traceHash: |&h=)"?(\w{16})/.exec(stored)?.[1] });
+});
+
+test("a copy of an earlier counterexample keeps its meanings and its first fault's time", () => {
+  const text = `mutations: ZOOKEEPER-2332
+mode: coarse
+traceVersion: 0.16.0
+clients: [app]
+script: [{ until: all serving, within: 100m }, disk: { server: s1, full: true }]
+expect: [violates: I-BOOT]`;
+
+  expect(prepareShrinkJob(text, 't.yaml')).not.toBeNull();
+  expect(runToEnd(open(writeSweptText(parseScenario(text, 't.yaml'), {}, []))).violation?.id).toBe('I-BOOT');
 });

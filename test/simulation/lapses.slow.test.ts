@@ -66,3 +66,12 @@ test('explain says why a fault never fired', async () => {
   const { err } = await zablab(['explain', '-'], { stdin: textOf(UNFIRED) });
   expect(err).toContain('never fired, because nothing matched it');
 });
+
+test('a run waits for a workload only while its client is up', () => {
+  const workload = 'workload: { clients: a, do: get /, rate: 1/s, for: 20s }';
+  const endOf = (lines: string): number => runToEnd(openRun(parseScenario(textOf(lines), 't.yaml'))).virtualUs;
+
+  expect(failuresOf(textOf(`${workload.replace('20s', '2h')}, wait: 1s, kill: a`))).toBe('');
+  expect(endOf(`${workload}, wait: 1s, kill: a, wait: 1s, start: a`)).toBeGreaterThan(20_000_000);
+  expect(endOf(`${workload}, wait: 1s, { pause: a, for: 1s }`)).toBeGreaterThan(20_000_000);
+});

@@ -66,3 +66,13 @@ test.for([
   const { warnings } = runText(`clients: [{ name: alice, timeout: 10s${keys} }]`, script).result;
   expect(warnings.map(({ text }) => text)).toEqual([expect.stringMatching(/before it was sent\. If that's intended/)]);
 });
+
+test('a client that was still on a silent server is told to wait', () => {
+  const head = 'clients: [{ name: alice, timeout: 30s }]';
+  const script = [SERVING, 'power-loss: all', 'wait: 3s', 'start: all', SERVING, 'alice: create /a'];
+
+  expect(listComplaints(head, script)).toEqual([
+    expect.stringContaining('LOSS. Wait with "until: alice is connected"'),
+  ]);
+  expect(listComplaints(head, script.toSpliced(-1, 0, 'until: alice is connected'))).toEqual([]);
+});

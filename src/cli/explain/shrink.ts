@@ -4,9 +4,10 @@ import { formatCount } from '../../base/english.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { replaceClicksSection, type ManualAction } from '../../scenario/click.ts';
 import { withSeed } from '../../scenario/edit-entry.ts';
+import { isEarlierCounterexample } from '../../scenario/former/meanings-version.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
-import { parseScenario, type ScenarioClick } from '../../scenario/parse-scenario.ts';
+import { parseScenario, type Scenario, type ScenarioClick } from '../../scenario/parse-scenario.ts';
 import { countSteps } from '../../search/shrink/document.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import {
@@ -16,7 +17,8 @@ import {
   type ShrinkResult,
 } from '../../search/shrink/shrink.ts';
 import { violationSentence } from '../../simulation/failure-text.ts';
-import { runToEnd } from '../../simulation/result.ts';
+import { expectedViolations } from '../../simulation/outcome.ts';
+import { runToEnd, type RunResult } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { tenthsText } from '../../text/time.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
@@ -51,9 +53,10 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   const start = performance.now();
   const open = await terminal.atOnce(() => prepareShrinkJob(text, file));
   if (open === null) {
-    const result = await terminal.atOnce(() => runToEnd(openRun(parseScenario(text, file))));
+    const scenario = parseScenario(text, file);
+    const result = await terminal.atOnce(() => runToEnd(openRun(scenario)));
     warnOfOtherVersion(terminal, input.link, result);
-    terminal.err(`zablab: ${file}: the expected violation doesn't occur, so there is nothing to minimize\n`);
+    terminal.err(`zablab: ${file}: ${explainRefusal(scenario, result)}\n`);
     return EXIT_CODE.failed;
   }
 
@@ -169,4 +172,15 @@ function formatShrinkResult(
     ...(out === null ? carriedCodeLines(code) : replayLines(out, json.mutations, code)),
   ];
   return { json, answer, rest: `${lines.join('\n')}\n` };
+}
+
+function explainRefusal(scenario: Scenario, { properties }: RunResult): string {
+  const expected = expectedViolations(scenario);
+  if (!properties.some(({ id, violation }) => violation !== null && expected.includes(id))) {
+    return "the expected violation doesn't occur, so there is nothing to minimize";
+  }
+
+  return isEarlierCounterexample(scenario.document)
+    ? "an earlier version saved this counterexample, and its violation doesn't occur under today's rules for waits, so it can't be minimized. \"zablab run\" still reproduces it"
+    : "the expected violation occurs, but not in the copy that minimizing starts from, so it can't be minimized";
 }

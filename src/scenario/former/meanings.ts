@@ -3,25 +3,21 @@
  * nothing more.
  */
 
-import { predates } from '../../base/version.ts';
 import { listAmbiguousValues } from '../ambiguous-values.ts';
 import { isServerStall } from '../check-stall.ts';
 import { declaredSets, expandDeclared, type DeclaredSets } from '../declared-names.ts';
 import { scenarioDocumentSchema } from '../document.ts';
 import { isRecord, isSameValue, valueAt, withValueAt, type YamlPath } from '../yaml-text.ts';
-import { MEANINGS_SINCE } from './meanings-version.ts';
+import { isEarlierCounterexample } from './meanings-version.ts';
 
 export type Change = readonly [path: YamlPath, value: unknown];
 
 /** Keys whose values are the user's own data. */
 const DATA_KEYS: readonly string[] = ['options', 'program', 'code', 'data'];
 
-/** Returns a file's keys, converted if it's an earlier version's counterexample. The oldest have no version. */
+/** Returns a file's keys, converted if it's an earlier version's counterexample. */
 export function convertCounterexample(plain: unknown): unknown {
-  const version = valueAt(plain, ['traceVersion']);
-  const isEarlier =
-    typeof version === 'string' ? predates(version, MEANINGS_SINCE) : valueAt(plain, ['traceHash']) !== undefined;
-  return isEarlier ? applyChanges(plain, listChanges(plain)) : plain;
+  return isRecord(plain) && isEarlierCounterexample(plain) ? applyChanges(plain, listChanges(plain)) : plain;
 }
 
 export function applyChanges(plain: unknown, changes: readonly Change[]): unknown {

@@ -57,7 +57,7 @@ export function summarizeRun(run: Continuation, strategy: string): ContinuedRun 
     eventsToSync: eventsToSync - run.firstEvent,
     coverage,
     rareStates,
-    programs: collectFindings(run.simulation),
+    programs: collectFindings(run.simulation, !isOver(run)),
     situations: new Set(),
     isUndecided: events >= EVENTS_MAX,
   };
@@ -83,7 +83,7 @@ function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: 
 }
 
 /** Returns undefined for a run without programs. */
-function collectFindings(simulation: ScenarioSimulation): ProgramFindings | undefined {
+function collectFindings(simulation: ScenarioSimulation, isJudged: boolean): ProgramFindings | undefined {
   const { ensemble, monitor } = simulation;
   const programs = new Set(
     ensemble.spec.clients.flatMap(({ program }) => (program === undefined ? [] : [program.files])),
@@ -103,7 +103,7 @@ function collectFindings(simulation: ScenarioSimulation): ProgramFindings | unde
     .map(sourceLineText);
   return {
     unreached: [...new Set(assertions)].filter((line) => !reachedAssertions.includes(line)),
-    warnings: listProgramWarnings(simulation, true).map((each) => ({
+    warnings: listProgramWarnings(simulation, isJudged).map((each) => ({
       key: warningKey(each),
       text: describeOpenWarning(each),
     })),

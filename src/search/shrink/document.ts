@@ -2,10 +2,13 @@
 
 import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
 import type { ScenarioDocument } from '../../scenario/document.ts';
+import { isEarlierCounterexample } from '../../scenario/former/meanings-version.ts';
 import { actorKey } from '../../scenario/modifiers.ts';
-import type { Scenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';
 import { expandBareVerbs } from '../../scenario/verb-schema.ts';
+import { withValueAt } from '../../scenario/yaml-text.ts';
+import { findFaultAwaitingSessions } from '../../simulation/conditions/first-sessions.ts';
 
 export type PlainMapping = Readonly<Record<string, unknown>>;
 
@@ -34,7 +37,17 @@ export function readAllKeys({ source, file }: Scenario): PlainMapping {
 
 /** Returns what a counterexample keeps of a scenario's file. */
 export function readRunKeys(scenario: Scenario): PlainMapping {
-  return Object.fromEntries(Object.entries(readAllKeys(scenario)).filter(([key]) => !COMMENTARY_KEYS.includes(key)));
+  const keys = Object.fromEntries(
+    Object.entries(readAllKeys(scenario)).filter(([key]) => !COMMENTARY_KEYS.includes(key)),
+  );
+  const fault = findFaultToTime(scenario);
+  const timed = fault === null ? keys : withValueAt(keys, [...fault.path.slice(0, -1), 'at'], '0s');
+  return isPlainMapping(timed) ? timed : keys;
+}
+
+/** Returns the fault of an earlier counterexample that would wait for sessions in a copy without the file's version. */
+export function findFaultToTime({ document, lines, schedule }: Scenario): ScriptLine | null {
+  return isEarlierCounterexample(document) && schedule.length === 0 ? findFaultAwaitingSessions(lines) : null;
 }
 
 export function isPlainMapping(value: unknown): value is PlainMapping {

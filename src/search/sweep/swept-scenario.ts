@@ -2,6 +2,8 @@
 
 import type { ManualAction } from '../../scenario/click.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
+import { isEarlierCounterexample } from '../../scenario/former/meanings-version.ts';
+import { convertMeanings } from '../../scenario/former/stored-text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
@@ -10,7 +12,7 @@ import { failsRun } from '../../simulation/outcome.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { writeHuntedScript } from '../from-script/hunted-script.ts';
-import { clicksOf, readRunKeys } from '../shrink/document.ts';
+import { clicksOf, findFaultToTime, readRunKeys } from '../shrink/document.ts';
 
 /** The other seeds that a sweep tries unless the user chooses them. */
 export const SWEEP_SEEDS = [1, 20] as const;
@@ -31,7 +33,9 @@ export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readon
     text = setEntry(text, 'clicks', JSON.stringify(all));
   }
 
-  // The timing may follow from the keys that are removed next.
+  // The meanings, the first fault's time, and the timing may follow from the keys that are removed next.
+  if (isEarlierCounterexample(own.document)) text = convertMeanings(text);
+  if (findFaultToTime(own) !== null) text = setEntry(text, 'script', JSON.stringify(readRunKeys(own)['script']));
   if (own.document.timing === 'simple') text = withSimpleTiming(text);
   for (const key of ['traceHash', 'traceVersion']) text = removeEntry(text, [key]);
   return text;

@@ -2,6 +2,7 @@
 
 import type { ProgramNote } from '../../programs/note.ts';
 import type { ProgramWarning } from '../../programs/program.ts';
+import { finalPropertyReports } from '../../properties/checker.ts';
 import { atLine, describeProgramWarning } from '../../text/narration/programs.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 
@@ -25,11 +26,18 @@ export function followProgramWarnings(
     .filter(({ count }) => count > 0);
 }
 
-/** An unhandled rejection violates I-APP when the run `isOver`, unless something else has violated it already. */
-export function listProgramWarnings({ monitor }: ScenarioSimulation, isOver: boolean): readonly OpenWarning[] {
+/** Leaves out the rejection that I-APP reports, which it can do only once the run `isJudged` at its end. */
+export function listProgramWarnings(
+  { monitor, ensemble }: ScenarioSimulation,
+  isJudged: boolean,
+): readonly OpenWarning[] {
   const { programWarnings } = monitor.outcome.account;
-  const isViolation = isOver && !monitor.checker.violations.some(({ property }) => property === 'I-APP');
-  return isViolation ? programWarnings.filter(({ cause }) => cause !== 'rejection') : programWarnings;
+  if (!isJudged || !programWarnings.some(({ cause }) => cause === 'rejection')) return programWarnings;
+
+  const reported = finalPropertyReports(monitor.checker, ensemble).flatMap(({ violation }) =>
+    violation?.property === 'I-APP' && violation.kind === 'rejection' ? atLine(violation.operands.place) : [],
+  );
+  return programWarnings.filter(({ cause, place }) => cause !== 'rejection' || !reported.includes(atLine(place)));
 }
 
 /** Leaves out the message, which may contain data. */

@@ -22,7 +22,7 @@ import { callerReply } from '../../zookeeper/client/caller-reply.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
 import { canConnect } from '../conditions/first-sessions.ts';
-import { scriptStateOf, type ScriptState } from '../driver.ts';
+import { followsWaitForServers, scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
 import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
@@ -383,7 +383,9 @@ function onReply(
   const parent = error === 'NONODE' ? findMissingParent(ensemble, lines, line, note) : null;
   const cause = parent ?? findSettingCause(ensemble.world, line.operation.op, error, account.oversizedSessions);
   const isEarly = cause === null && error === 'CONNECTIONLOSS' && outcome === 'failed';
-  const wait = isEarly && canConnect(ensemble, ensemble.world.record.node) ? waitForClients([line.client]) : null;
+  const isStale = cause === null && error === 'CONNECTIONLOSS' && mayUseDeadConnection(lines, lines.indexOf(line));
+  const wait =
+    (isEarly || isStale) && canConnect(ensemble, ensemble.world.record.node) ? waitForClients([line.client]) : null;
   const usual = wait === null ? "If that's intended, add" : `Wait with "${wait}", or add`;
   const added = wait === null ? (parent?.added ?? []) : [wait];
   const advice = parent?.advice ?? `${usual} "expect: ${error}"`;
@@ -395,6 +397,12 @@ function onReply(
     ...(cause !== null && { cause: cause.reason }),
     ...(added.length > 0 && { advisedLines: added.map((text) => lineBefore(line, text)) }),
   });
+}
+
+/** A wait for servers doesn't wait for a client to notice that its own server has gone silent. */
+function mayUseDeadConnection(lines: readonly ScriptLine[], index: number): boolean {
+  const silencingVerbs = ['isolate', 'partition', 'pause', 'power-loss'];
+  return followsWaitForServers(lines, index) && lines.slice(0, index).some(({ verb }) => silencingVerbs.includes(verb));
 }
 
 /** Warns about a workload's error if a setting causes it. Its other errors are results. */
