@@ -414,8 +414,13 @@ function awarenessSentences(
   if (state === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > state.event) return [];
 
   const who = names.node(node);
+  const hasGivenUp = state.note.why === 'session-timeout';
+  const loss = hasGivenUp ? latestNote(history, 'client-state', node, state.event - 1) : state;
+  const givingUp = hasGivenUp ? `, and gave up on the session at ${shortTimeText(state.at)}` : '';
   const sentences =
-    state.note.state === 'CONNECTING' ? [`${who} has been disconnected since ${shortTimeText(state.at)}.`] : [];
+    loss?.note.state === 'CONNECTING'
+      ? [`${who} has been disconnected since ${shortTimeText(loss.at)}${givingUp}.`]
+      : [];
   const renewal = notesOfType(history, 'client-session').find(
     (each) => each.node === node && each.event > event && each.note.how === 'created',
   );

@@ -71,7 +71,11 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
       ...after('3s', { 'cut-off': 'node1' }),
       always: ['at most 1 of node report role boss'],
     },
-    tells: [/node1 reports role boss/, /node1's session expires.*disconnected since/, /node2: create \/boss/],
+    tells: [
+      /node1 reports role boss/,
+      /node1's session expires.*disconnected since 4\.\d+ s, and gave up on the session at 7\.\d+ s/,
+      /node2: create \/boss/,
+    ],
   },
   'a candidate takes NODEEXISTS after a retry for a rival': {
     source: `${RETRY}
