@@ -135,6 +135,7 @@ test('shrinking ends the faults earlier when no single line of a liveness failur
 seed: episodes 5006
 mutations: vote-without-epoch
 mode: coarse
+timing: simple
 ensemble: { tickTime: 200ms, initLimit: 5, syncLimit: 3, maxNotificationInterval: 1s }
 until: 21.272s
 clients:
@@ -228,6 +229,7 @@ test("shrinking doesn't lengthen runs whose violation only appears at the end", 
 test('shrinking turns clicks into script lines and drops disabled ones', () => {
   const text = `name: by hand
 seed: 2
+timing: simple
 mutations: ack-before-fsync
 mode: coarse
 clients: [c1]
