@@ -1,5 +1,6 @@
 // An explanation shows the steps that matter, and no others.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 
@@ -74,12 +75,11 @@ test('an ack that was already on its way is put before the kill', async () => {
 });
 
 test('rows and rules that add nothing appear only in detail', async () => {
-  const [brief, detailed] = [
-    await zablab(['explain', 'ZOOKEEPER-1549']),
-    await zablab(['explain', 'ZOOKEEPER-1549', '--level', 'detail']),
-  ];
-  expect(brief.out).toMatch(/it took all \d faults\.\n\nOutcome:/);
-  expect(detailed.out).toMatch(/Without "[^]*Rules that differ/);
+  // With simple timing, the violation needs every fault.
+  const text = `timing: simple\n${readFileSync('scenarios/bugs/zookeeper-1549.yaml', 'utf8')}`;
+  const [brief, detailed] = [await explain(text), await explain(text, '--level', 'detail')];
+  expect(brief).toMatch(/it took all \d faults\.\n\nOutcome:/);
+  expect(detailed).toMatch(/Without "[^]*Rules that differ/);
 });
 
 test('a bug that only shifts the timing is set apart from the one that violates the invariant', async () => {
