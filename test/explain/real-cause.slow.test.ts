@@ -16,7 +16,8 @@ import { activeBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { LONE_LEADER } from '../support/lone-leader.ts';
 
-const TOO_SOON = `clients: [alice, bob]
+const TOO_SOON = `timing: simple
+clients: [alice, bob]
 script:
   - until: all serving
   - until: bob is connected
@@ -53,7 +54,7 @@ const violationOf = (text: string, options: RunOptions) => earliestViolation(run
 test("a check that comes too soon isn't blamed on a bug that shifts its timing", async () => {
   const run = (...args: string[]) => zablab(['run', '-', ...args], { stdin: TOO_SOON });
 
-  expect((await run('--preset', '3.9.5')).out).toContain('Line 6 also fails without any bug, with seed 3.');
+  expect((await run('--preset', '3.9.5')).out).toContain('Line 7 also fails without any bug, with seed 3.');
   expect(runJson.parse(JSON.parse((await run('--preset', '3.9.5', '--json')).out)).failedLine?.bugs).toEqual([]);
   expect((await run('--seed', '3', '--quiet')).code).toBe(1);
 });
@@ -62,9 +63,10 @@ test.for([
   ['{ alice: set /a 2, expect: version = 0 }', false],
   ['alice: set /a 2, check: /a has version 0', true],
 ] as const)('a bug keeps its blame although "%s" can also lose a race', async ([lines, isSameFailure]) => {
+  // A request right after `until: new leader` would wait for a working server, and so avoid the race.
   const stdin = `clients: [alice]
 script: [until: all serving, alice: create /a, wait: 10ms, set-counter: { path: /a, version: -2 }, wait: 10ms,
-  kill: leader, until: new leader, ${lines}]`;
+  kill: leader, until: new leader, wait: 1ms, ${lines}]`;
   const { out } = await zablab(['explain', '-', '--preset', '3.9.5', '--seed', '3'], { stdin });
 
   expect(out).toContain('ZOOKEEPER-4743');
