@@ -144,13 +144,13 @@ export function generateFailure(seed: number): string {
 
 /**
  * The generated scenarios in which a line fails and no invariant does, from this seed on. Programs must have been
- * loaded.
+ * loaded. A fault that never fired doesn't count, because it has no history to explain.
  */
 export function* listFailures(count: number, firstSeed = 1) {
   for (let seed = firstSeed, found = 0; found < count; seed++) {
     const text = generateFailure(seed);
     const { expectations, unexpected } = runToEnd(openRun(parseScenario(text, 't'), {}));
-    if (expectations.every(({ ok }) => ok) || unexpected.length > 0) continue;
+    if (expectations.every(({ ok, isUnfired }) => ok || isUnfired === true) || unexpected.length > 0) continue;
 
     found += 1;
     yield { seed, text, expectations };
