@@ -24,7 +24,7 @@ const SCOPE = { bindings: [], oldEpoch: 1 };
 const STRIDE = repeats(11, 7);
 const PROGRAM_STRIDE = 50;
 /** Few runs make these kinds both true and false, so each is also checked in one that does. */
-const RARE_SEEDS: Record<string, number> = { expired: 32, 'in-log': 11 };
+const RARE_SEEDS: Record<string, number> = { expired: 35, 'in-log': 11 };
 
 /** It depends only on the text, so that a new oracle doesn't change which runs check the others. */
 const turnOf = (text: string): number => createHash('sha1').update(text).digest().readUInt32BE() % STRIDE;
