@@ -4,6 +4,7 @@ about: >-
   and must not count.
 check: [I-DUR]
 seed: 1
+timing: simple
 mode: coarse
 clients:
   - { name: c1, connectDelay: 100ms }

@@ -2,6 +2,7 @@ name: A client enters a barrier as the last one leaves
 about: >-
   c3 lists the barrier, finds itself alone, and deletes its node. c2 enters between these two requests, so c3 cannot wait for it.
 seed: 2
+timing: simple
 mode: coarse
 clients:
   - { name: c1, timeout: 1200ms, connectDelay: 100ms }

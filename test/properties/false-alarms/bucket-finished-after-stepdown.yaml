@@ -3,6 +3,7 @@ about: >-
   Three sessions expire in one tick. The close of the first takes the last zxid of the epoch, so the leader gives up. Its tracker still expires the
   other two, without any effect.
 seed: episodes 90080211
+timing: simple
 mode: fine
 ensemble: { tickTime: 200ms, maxCounter: 9 }
 clients:

@@ -1,5 +1,6 @@
 name: A stalled tracker finishes its bucket after its server has become the leader again
 seed: 1
+timing: simple
 mode: fine
 ensemble: { servers: 1, observers: 1, tickTime: 500ms, reconfigEnabled: true, skipACL: true }
 clients:

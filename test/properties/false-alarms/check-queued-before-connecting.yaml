@@ -1,6 +1,7 @@
 name: A check outside a multi waits for the client's first connection, and then ends it
 check: [I-CAUSE]
 seed: 2
+timing: simple
 mode: coarse
 clients: [c2]
 script:

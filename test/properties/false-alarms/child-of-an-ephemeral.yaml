@@ -1,5 +1,6 @@
 name: A child of an ephemeral node is refused
 about: I-LIN took the refusal for a statement about the child, which nobody had made.
+timing: simple
 mode: coarse
 clients: [c1]
 script:

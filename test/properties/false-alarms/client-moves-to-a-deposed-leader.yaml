@@ -1,4 +1,5 @@
 name: A client moves to a deposed leader while its write waits at the new one
+timing: simple
 ensemble: { servers: 3 }
 clients: [{ name: alice, timeout: 30s }]
 script:

@@ -3,6 +3,7 @@ about: >-
   s3 has logged the end of c1's session when it is paused, and the others go on without it. It wakes, finds no quorum, and applies what its log
   has beyond its database, the end of the session too.
 seed: 3
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms }
 clients:

@@ -1,6 +1,7 @@
 name: A close on a read-only server shows no data
 about: >
   s3 has replayed Alice's uncommitted write when it answers Bob's close. He hasn't seen that write, so a later leader needn't have it.
+timing: simple
 ensemble: { tickTime: 500ms, readOnlyModeEnabled: true, localSessionsEnabled: true }
 clients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: none }]
 script:

@@ -5,6 +5,7 @@ about: >
 mutations: late-reconfig
 check: [I-SPEC, I-RULE, I-CAUSE]
 seed: 13003601
+timing: simple
 mode: fine
 ensemble:
   servers: 3

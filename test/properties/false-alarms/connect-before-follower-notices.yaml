@@ -1,6 +1,7 @@
 name: A client connects to a follower whose leader has just run out of zxids
 check: [I-CAUSE]
 seed: steady 884001784
+timing: simple
 mode: fine
 ensemble:
   containerCheckInterval: 500ms

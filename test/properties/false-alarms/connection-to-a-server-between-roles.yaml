@@ -2,6 +2,7 @@ name: A client connects to a server that's about to change its role
 about: >
   s1 stops following when a reconfiguration makes it an observer. It accepts one more connection before it has shut down, and then closes it.
 seed: steady 730001415
+timing: simple
 mode: coarse
 ensemble: { reconfigEnabled: true, skipACL: true, localSessionsEnabled: true }
 check: [I-CAUSE]

@@ -1,5 +1,6 @@
 name: The servers delete a container that was written to
 about: No answer after the first says that /c1 is a container. It stays without children, so the leader deletes it.
+timing: simple
 mode: coarse
 ensemble: { containerCheckInterval: 500ms, containerMaxNeverUsedInterval: 2s }
 clients:

@@ -1,6 +1,7 @@
 name: A deposed leader doesn't know a session from the next epoch
 check: I-CAUSE
 seed: 2
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms }
 clients:
@@ -8,6 +9,7 @@ clients:
 script:
   - until: all serving
   - pause: s3
+    at: 0s
   - wait: 3s
   - move: { client: c1, to: s3 }
     async: true

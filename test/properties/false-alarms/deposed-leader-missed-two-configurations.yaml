@@ -1,6 +1,7 @@
 name: A demoted leader returns as an observer, two configurations behind
 check: I-CAUSE
 seed: 5
+timing: simple
 mode: fine
 ensemble: { reconfigEnabled: true, skipACL: true }
 clients:

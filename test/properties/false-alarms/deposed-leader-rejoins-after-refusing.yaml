@@ -1,6 +1,7 @@
 name: A deposed leader rejoins before its refusal of a new session arrives
 check: I-CAUSE
 seed: 2
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms }
 clients:
@@ -8,6 +9,7 @@ clients:
 script:
   - until: all serving
   - pause: s3
+    at: 0s
   - wait: 3s
   - start: c1
   - until: c1 is connected

@@ -1,4 +1,5 @@
 name: The eager ACL check refuses a write with zxid 0, which isn't an older state
+timing: simple
 ensemble: { enableEagerACLCheck: true }
 clients: [alice]
 script:

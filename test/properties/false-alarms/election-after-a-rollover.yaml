@@ -1,6 +1,7 @@
 name: An election after a zxid rollover ends in 0.6 s
 about: The leader runs out of zxids just before the time since the last fault is up, so an election is under way at that moment.
 seed: 1
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms, initLimit: 5, syncLimit: 3, maxNotificationInterval: 445ms, maxCounter: 9 }
 until: 6s

@@ -2,6 +2,7 @@ name: Two voters need each other
 about: >
   s1 follows s2 before s2 knows that it leads, and gives up. s2 waits for it until initLimit has passed: with two voters there is no other majority.
 seed: 1
+timing: simple
 mode: coarse
 ensemble:
   tickTime: 200ms

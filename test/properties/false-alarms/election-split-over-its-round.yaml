@@ -3,6 +3,7 @@ about: >-
   s2, s3 and s4 agree on s4 in round 1. Then s1 draws s3 into round 2, and the other two drop that news during their finalizeWait. s4 leads
   with one follower until its initLimit has passed. The next election succeeds.
 seed: 4
+timing: simple
 mode: coarse
 ensemble:
   servers: 4

@@ -1,4 +1,5 @@
 name: An empty multi from the old connection commits late, but writes nothing
+timing: simple
 clients: [{ name: alice, servers: 's1, s2', shuffle: false }]
 script:
   - until: all serving

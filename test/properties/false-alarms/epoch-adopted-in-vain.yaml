@@ -3,6 +3,7 @@ about: >-
   s3 is killed before its new epoch is on the disk. The restarted server finds the epoch in the temporary file and stores it again. A power loss comes
   first, so s3 has never had that epoch.
 check: [I-DUR]
+timing: simple
 mode: coarse
 script:
   - until: all serving

@@ -2,6 +2,7 @@ name: An event withheld before the client has its watch
 about: >-
   The server has the watch, and withholds the event of a node that c1 may not read, before c1 has the answer to addWatch.
 seed: 1
+timing: simple
 mode: coarse
 clients:
   - c1

@@ -2,6 +2,7 @@ name: A session expires while its client is connected to a deposed leader
 about: >
   The old leader keeps answering Alice's pings until it steps down, but the new leader never hears of them.
 check: [I-RULE, I-CAUSE]
+timing: simple
 ensemble: { tickTime: 200ms, syncLimit: 20 }
 clients:
   - { name: alice, servers: s3, timeout: 1s, connectDelay: 20ms }

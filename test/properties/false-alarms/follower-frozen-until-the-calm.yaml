@@ -3,6 +3,7 @@ about: >-
   Every server seems to have a leader when the faults end. But s3 was frozen, finds its connection closed, and leads in vain until its timeout
   before it follows s5 again.
 seed: 1
+timing: simple
 mode: coarse
 ensemble: { servers: 5, tickTime: 200ms, initLimit: 25, syncLimit: 3, maxNotificationInterval: 1s }
 until: 30s

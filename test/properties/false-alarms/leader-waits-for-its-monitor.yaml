@@ -4,6 +4,7 @@ about: >
   nor step down until the file is written, so the handler never commits after its server has joined the next epoch.
 check: [I-SPEC, I-TIME, I-RULE, I-CAUSE]
 seed: 9003475
+timing: simple
 mode: fine
 ensemble:
   servers: 3

@@ -1,6 +1,7 @@
 name: A lock beside a recursive watch
 about: >
   The recursive watch tells c1 of its own lock's node, before c1 watches that node to wait for it. That event does not wake the one who waits.
+timing: simple
 clients: [c1]
 script:
   - until: all serving

@@ -2,6 +2,7 @@ name: A missed vote is repeated without a silence
 about: >-
   s3 and s4 had roles when s5 sent its vote, so they missed it. They repeat their worse votes, and s5 answers with its own.
 seed: 3
+timing: simple
 mode: coarse
 ensemble:
   servers: 5
@@ -16,6 +17,7 @@ clients:
 script:
   - until: all serving
   - kill: s1
+    at: 0s
   - start: s1
   - c1: reconfig -remove 2
     async: true

@@ -1,6 +1,7 @@
 name: A client moves while its local session is being upgraded
 about: >
   The leader doesn't know Alice's session yet when s2 asks about it. The upgrade commits before she hears that the session has expired.
+timing: simple
 ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }
 check: [I-CAUSE]
 clients: [{ name: alice, shuffle: false, connectDelay: 1ms }]

@@ -2,6 +2,7 @@ name: A client moves on while its watches are being restored
 about: >
   s2 sends c2 the event that it missed. Before s2 replies to setWatches, c2 has attached its session to s1.
 seed: dense 740003722
+timing: simple
 mode: fine
 ensemble: { tickTime: 200ms, snapCount: 16 }
 check: [I-REF]

@@ -1,6 +1,7 @@
 name: A server serves a local session whose upgrade it hasn't applied yet
 check: I-CAUSE
 seed: 3
+timing: simple
 mode: coarse
 ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }
 clients:

@@ -1,6 +1,7 @@
 name: A snapshot begins while an earlier role's is unfinished
 about: Each snapshot holds the history up to its own zxid, and s2 replays the rest in order.
 seed: dense 8801813
+timing: simple
 mode: fine
 ensemble: { snapCount: 8 }
 clients:

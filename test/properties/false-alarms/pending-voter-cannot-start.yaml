@@ -1,5 +1,6 @@
 name: A pending configuration needs a voter whose disk is damaged
 seed: 1
+timing: simple
 mode: coarse
 ensemble: { reconfigEnabled: true, skipACL: true, tickTime: 200ms, maxNotificationInterval: 1s }
 clients:

@@ -1,6 +1,7 @@
 name: A reconfiguration needs a server whose power loss its leader can't know of yet
 check: I-STUCK
 liveWithin: 3s
+timing: simple
 ensemble: { reconfigEnabled: true, skipACL: true, tickTime: 200ms }
 clients: [{ name: alice, servers: s3 }]
 script:

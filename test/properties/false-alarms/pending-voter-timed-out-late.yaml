@@ -1,6 +1,7 @@
 name: A leader with a slow clock still counts on a server that lost power long ago
 check: I-STUCK
 liveWithin: 3s
+timing: simple
 ensemble: { reconfigEnabled: true, skipACL: true, tickTime: 200ms }
 clients: [{ name: alice, servers: s3 }]
 script:

@@ -2,6 +2,7 @@ name: Writes wait for a dead voter while an observer is being promoted
 about: >
   The leader accepts the reconfiguration before it notices that s2 is gone. The new voters then need s2, because an observer acks nothing. The
   leader still counts that observer toward its quorum, so it keeps leading, and Alice keeps timing out until s2 returns.
+timing: simple
 ensemble:
   { servers: 3, observers: 1, reconfigEnabled: true, skipACL: true, tickTime: 200ms, initLimit: 25, syncLimit: 3 }
 check: [I-CAUSE, I-STUCK, I-RULE, I-LIVE]

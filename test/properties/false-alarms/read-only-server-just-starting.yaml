@@ -1,6 +1,7 @@
 name: A read-only server may drop a request while its threads are starting
 check: I-CAUSE
 seed: features 781001530
+timing: simple
 mode: fine
 ensemble: { readOnlyModeEnabled: true }
 clients:

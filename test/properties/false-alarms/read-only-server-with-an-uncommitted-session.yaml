@@ -1,4 +1,5 @@
 name: A read-only server has replayed a createSession that's later lost, but its reader can't see that
+timing: simple
 ensemble: { readOnlyModeEnabled: true }
 clients:
   - { name: alice, servers: s3 }

@@ -2,6 +2,7 @@ name: The next leader completes a reconfiguration that no log holds
 about: >-
   s3 stores the proposed configuration, and every server is killed before it logs the transaction. s3 leads again, and the configuration
   comes into force with quorums of the old and the new members.
+timing: simple
 ensemble: { tickTime: 200ms, reconfigEnabled: true, skipACL: true }
 clients:
   - { name: c1, connectDelay: 100ms }

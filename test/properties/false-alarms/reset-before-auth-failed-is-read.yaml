@@ -1,6 +1,7 @@
 name: A client's write fails before it reads that its credentials were rejected
 check: [I-CAUSE]
 seed: 51 # delays the client's thread that reads replies
+timing: simple
 mode: fine
 network: { latency: 0.2ms }
 clients: [alice]

@@ -3,6 +3,7 @@ about: >
   The session expires, and its client's own close is committed after that. A server that has applied only the first close no longer has the
   session.
 seed: generated 915002361
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms, syncLimit: 8, fsync: 173us..519us }
 clients:

@@ -1,4 +1,5 @@
 name: A deposed leader resumes a session that its successor has closed
+timing: simple
 ensemble: { syncLimit: 20 }
 clients:
   - { name: alice, servers: s3, timeout: 4s }

@@ -3,6 +3,7 @@ about: >-
   The disk of s2 fails to sync its log, and the newest snapshot holds a transaction that the log lacks. s2 joins again with it, and loses power.
 check: [I-CODE, I-BOOT]
 seed: 1
+timing: simple
 mode: coarse
 ensemble: { snapCount: 8 }
 clients:

@@ -3,6 +3,7 @@ about: >-
   s1 starts a snapshot at 1.4, loses its leader, and applies the uncommitted rest of its log. The snapshot picks up a closeSession from there. When the
   leader truncates s1 back to 1.4, s1 must not reload that snapshot, even though its name isn't above the cut.
 seed: dense 1185
+timing: simple
 mode: fine
 ensemble: { tickTime: 200ms, snapCount: 4 }
 clients:

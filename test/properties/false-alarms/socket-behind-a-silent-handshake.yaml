@@ -3,6 +3,7 @@ about: >
   s2 loses power between connecting to s3's election port and introducing itself. s3's listener waits for that handshake, so a connection that s1
   opens and closes stays in the backlog. That isn't a leak.
 check: [I-RULE]
+timing: simple
 clients:
   - { name: alice, servers: s1, timeout: 6s }
   - { name: bob, servers: s2, timeout: 6s }

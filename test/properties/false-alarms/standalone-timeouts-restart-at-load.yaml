@@ -2,6 +2,7 @@ name: A standalone server restarts its session timeouts while it loads
 about: The server expires a session one timeout after it loaded its data, which is just before it began to serve.
 check: I-REF
 seed: generated 8002985
+timing: simple
 mode: fine
 ensemble:
   servers: 1

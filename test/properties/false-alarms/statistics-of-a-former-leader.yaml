@@ -1,6 +1,7 @@
 name: A former leader's statistics don't include its proposals
 check: I-WORK
 seed: 1
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms, syncLimit: 3, localSessionsEnabled: true }
 clients:

@@ -2,6 +2,7 @@ name: A database is cleared during a snapshot
 about: >-
   s2 begins a snapshot, runs out of zxids, and reads its database from disk again. The snapshot must not hold parts of both trees.
 seed: episodes 90155418
+timing: simple
 mode: fine
 ensemble: { tickTime: 200ms, snapCount: 8, maxCounter: 6 }
 clients:

@@ -1,6 +1,7 @@
 name: An idle leader may be deleting a znode whose time to live has passed
 check: I-WORK
 seed: dense 780003495
+timing: simple
 mode: fine
 ensemble: { tickTime: 200ms, extendedTypesEnabled: true, containerCheckInterval: 500ms }
 clients:

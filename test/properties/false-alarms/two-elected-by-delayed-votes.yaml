@@ -3,6 +3,7 @@ about: >-
   s2 gets the votes of round 3 late, and s1 those of round 4. Both lead, but s3 is in round 5 by then. They give up after their initLimit, and
   the next election succeeds.
 seed: 3
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms, initLimit: 25, maxNotificationInterval: 1s }
 script:

@@ -3,6 +3,7 @@ about: >-
   Every server is in an election when the faults end. Late messages divide the votes among s9 and s5, and both wait for a majority until their
   timeout. The next round has a leader.
 seed: 60011395
+timing: simple
 mode: coarse
 ensemble:
   servers: 5

@@ -1,5 +1,6 @@
 name: A reconfiguration whose only voter doesn't exist is refused
 about: No fault is needed for NEWCONFIGNOQUORUM, because s2 was never started.
+timing: simple
 ensemble: { servers: 1, reconfigEnabled: true, standaloneEnabled: false, skipACL: true }
 check: I-CAUSE
 clients:

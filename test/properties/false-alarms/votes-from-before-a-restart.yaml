@@ -1,6 +1,7 @@
 name: A starting server doesn't answer for the votes that its previous process received
 check: I-RULE
 seed: 145
+timing: simple
 mode: fine
 ensemble: { observers: 1, reconfigEnabled: true, skipACL: true }
 clients:

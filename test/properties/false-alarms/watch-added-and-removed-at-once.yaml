@@ -1,4 +1,5 @@
 name: A client removes a persistent watch before the reply to adding it again, while its server lags behind a change
+timing: simple
 clients: [{ name: alice, servers: s1 }, { name: bob, servers: s3 }]
 script:
   - until: all serving

@@ -1,5 +1,6 @@
 name: A leader refuses to restore the watches of a session that it has just expired
 check: I-REF
+timing: simple
 clients:
   - { name: alice, servers: [s1, s3], connectDelay: 1ms }
   - { name: bob, servers: s3 }

@@ -1,6 +1,7 @@
 name: A write behind a reconfig waits for an old voter until the leader drops it
 check: I-STUCK
 seed: 74
+timing: simple
 mode: fine
 ensemble: { servers: 1, observers: 1, reconfigEnabled: true, skipACL: true }
 until: 20s
