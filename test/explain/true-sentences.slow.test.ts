@@ -114,7 +114,7 @@ test('a replay that throws another error on the same line clears no fault', () =
   const source = "export async function app(zk) { await zk.create('/lock', '', { ephemeral: true }); }";
   const held = [{ hold: { type: 'REPLY', client: 'app', op: 'create' } }, { until: '/lock exists on all' }];
   const { run, result } = runText(
-    scenarioWith(source, { script: [...held, { kill: 'app' }, { start: 'app' }, { wait: '4s' }] }),
+    scenarioWith(source, { timing: 'simple', script: [...held, { kill: 'app' }, { start: 'app' }, { wait: '4s' }] }),
   );
   const { steps } = runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!));
 
@@ -163,8 +163,8 @@ test.for([
 });
 
 test('an action on several servers keeps the other names that it mentions', () => {
-  const script = `until: all serving, add: { server: "s6, s7", voters: "s4, s6, s7" }, restart: { server: s4, voters: "s4, s6, s7" },
-  until: 2 of all are LEADING, a: create /a`;
+  const script = `until: all serving, add: { server: "s6, s7", voters: "s4, s6, s7" },
+  { restart: { server: s4, voters: "s4, s6, s7" }, at: 0s }, until: 2 of all are LEADING, a: create /a`;
 
   expect(tell(`ensemble: { servers: 5 }\nclients: [{ name: a, servers: s1 }]\nscript: [${script}]`)).toContain(
     's4 is restarted with s4, s6, s7 as voters (the same on s6 and s7)',
