@@ -142,7 +142,7 @@ test('a name stands for its path in commands, data, results, and experiments', (
 test('a name whose create failed makes its lines fail, even negated ones', () => {
   const script = [
     'until: all serving',
-    '{ alice: create -s /no/n-, as: p }',
+    '{ alice: create -s /no/n-, as: p, expect: NONODE }',
     'alice: delete $p',
     'check: [$p missing on all, not $p exists on all]',
   ];

@@ -137,7 +137,7 @@ describe.for(['1', '2', '3'])('seed %s', (seed) => {
     const script = [
       'add: s4',
       'until: s4 serving',
-      'drop: { type: ACK, to: s3, times: 9 }',
+      'drop: { type: ACK, to: s3, times: 9, optional: true }',
       `alice: reconfig -add ${FOURTH} -remove 3\n    async: true`,
       'until: s1, s2, s4 noted config-seen',
       'kill: s3',

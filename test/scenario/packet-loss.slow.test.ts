@@ -254,7 +254,7 @@ test.for([
 
   const waitsMs = sampleOf(SEEDS, 3).map((seed) => {
     let waitMs = NaN;
-    runText(SETUP, script, { seed: String(seed), traced: false }, ({ world }) => {
+    runText(`timing: simple\n${SETUP}`, script, { seed: String(seed), traced: false }, ({ world }) => {
       if (notesOf(world.record).some(({ type }) => type === 'calm')) waitMs = longestWaitMs(world);
     });
     return waitMs;
@@ -270,7 +270,7 @@ test('with simple timing, a repair leaves alone the delays of other faults', () 
     'break: { between: s1 - s3, keep: [0, 0], notice: [2s, 2s] }',
   ];
   const timesOf = (...burst: string[]): unknown[] => {
-    const { notes } = runText(SETUP, [...READY, ...faults, ...burst, 'wait: 4s']);
+    const { notes } = runText(`timing: simple\n${SETUP}`, [...READY, ...faults, ...burst, 'wait: 4s']);
     return [
       notes.find(({ type }) => type === 'left-role')!.atUs,
       notes.findLast(({ type }) => type === 'client-returned')!.atUs,
