@@ -9,7 +9,7 @@ import { sampleWhere } from '../../support/sample.ts';
 // Minimizing the first run that shows the harm would take over 3,000 runs for the first, and over 1,300 for the second.
 const LONG_RUNS = [
   { bug: 'ZOOKEEPER-4643', seed: 303_001, runsMax: 800, deviations: 7 },
-  { bug: 'ZOOKEEPER-2845', seed: 11, runsMax: 250, deviations: 5 },
+  { bug: 'ZOOKEEPER-2845', seed: 11, runsMax: 250, deviations: 4 },
 ];
 
 test.for(sampleWhere(LONG_RUNS, ({ runsMax }) => runsMax < 500))(
