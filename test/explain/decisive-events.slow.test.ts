@@ -53,6 +53,7 @@ test.for([
 test("the bug's step shows the server that violates the rule, although another is in the same plan", () => {
   const text = `seed: 6
 preset: 3.9.5
+timing: simple
 ensemble: { servers: 2, observers: 1, tickTime: 4s }
 clients: [{ name: ann, servers: s3, timeout: 30s }]
 script: [until: all serving, ann: create /o one, ann: get /o, ann: sync /, ann: set /o two, stop: s2, wait: 1s]`;
