@@ -251,7 +251,7 @@ test('run folds a start only if nothing happens in it, and only at the default l
 
 test('run narrates the bug where it strikes', async () => {
   expect(await shown('run ZOOKEEPER-4643 --level story', 100)).toMatch(
-    /DIFF.*\n +1\.663 +s1 +saves its epoch before its log\n.*\n +Bug: write epoch.*\n.*\n +1\.665 +s1 +is killed/,
+    /DIFF.*\n +1\.765 +s1 +saves its epoch before its log\n.*\n +Bug: write epoch.*\n.*\n +1\.766 +s1 +is killed/,
   );
 });
 

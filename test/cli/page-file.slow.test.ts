@@ -216,10 +216,10 @@ test('a failed run ends with a command that opens the same trace at the failed l
   const whole = await runJson(named, ...flags);
   expect((await runJson(await writeFragment(link))).traceHash).toBe(whole.traceHash);
 
-  // The check fails about 1.24 s into the run.
+  // The check fails about 1.63 s into the run, because the kill waits for Alice's session.
   const eventsBy = async (time: string) => (await runJson(named, ...flags, '--until', time)).events;
-  expect(link.event).toBeGreaterThan(await eventsBy('1.1s'));
-  expect(link.event).toBeLessThanOrEqual(await eventsBy('1.4s'));
+  expect(link.event).toBeGreaterThan(await eventsBy('1.5s'));
+  expect(link.event).toBeLessThanOrEqual(await eventsBy('1.8s'));
   expect(whole.events).toBeGreaterThan(link.event + 10);
 });
 

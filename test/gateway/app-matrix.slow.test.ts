@@ -27,6 +27,7 @@ const EXAMPLES = new Map<string | undefined, string>([
     'lose-reply': 'alice',
     'lose-request': 'alice',
     isolate: 's1',
+    stall: '{ server: s1, thread: SyncThread, for: 200ms, optional: true }',
     kill: 's1',
   }),
   ...Object.entries({

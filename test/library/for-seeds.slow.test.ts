@@ -150,7 +150,7 @@ test.for([
   "a fault on a missing client's link stays in the trace, and doesn't hide the test's failure: $seed",
   async ({ seed, events }) => {
     const counts: number[] = [];
-    const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
+    const failed = run([seed], { servers: 1, timing: 'simple', faults: ['partition', 'slow'] }, async (sim) => {
       await sim.advance(1000);
       counts.push(sim.events);
       expect(sim.warnings()).toEqual([]);

@@ -113,9 +113,10 @@ test('size pads the data, and the warmup counts toward neither throughput nor la
 });
 
 test('a rejected write failed, an unanswered one is unknown, and a wait that never ends is an outage', () => {
-  const rejected = measure([
-    'workload: { clients: admin, do: [set /none x, "multi { delete /none }"], rate: 10/s, for: 1s }',
-  ]).values;
+  const rejected = measure(
+    ['workload: { clients: admin, do: [set /none x, "multi { delete /none }"], rate: 10/s, for: 1s }'],
+    `${THREE_APPS}\ntiming: simple`,
+  ).values;
   expect(rejected).toMatchObject({
     'admin failed': 10,
     'admin unknown': 0,

@@ -9,9 +9,11 @@ import { newFolder } from '../../support/folder.ts';
 import { runNode } from '../../support/node-process.ts';
 import { sampleOf } from '../../support/sample.ts';
 
+/** `at` keeps the last write from waiting for a reconnection, so it fails with some seeds. */
 const FAILOVER = `clients: [alice]
-script: [until: all serving, alice: create /a 1, kill: leader, until: new leader, { alice: set /a 2, expect: ok }]
-expect: [/a = 2 on leader]`;
+script: [until: all serving, alice: create /a 1, kill: leader, until: new leader, { alice: set /a 2, expect: ok, at: 0s }]
+expect: [/a = 2 on leader]
+timing: simple`;
 const LONG_OUTAGE = `ensemble: { servers: 1 }
 clients: [alice]
 script: [until: alice is connected, { stop: s1, for: 20s }]

@@ -3,6 +3,8 @@ about: >-
   Restates FLEPredicateTest.testPredicate in part. Elections stand in for three of the four comparisons. The fourth has a server
   outside the ensemble.
 preset: master
+# The bug needs one order of votes, which seed 1 has with simple timing.
+timing: simple
 clients:
   - { name: alice, servers: s1 }
 script:
