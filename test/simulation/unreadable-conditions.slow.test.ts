@@ -122,12 +122,9 @@ test.for([
 });
 
 test('"missing" holds without a tree, but gets a warning', () => {
-  const { ok, warnings } = afterLock(
-    'kill: all',
-    'start: all',
-    'until: /lock/* missing on all',
-    'check: /lock missing on s1',
-  );
+  // With simple timing, there's a moment when every server is up and none has loaded its tree.
+  const script = [...LOCKED, 'kill: all', 'start: all', 'until: /lock/* missing on all', 'check: /lock missing on s1'];
+  const { ok, warnings } = runText('timing: simple\nclients: [alice]', script).result;
   const warning = { kind: 'too-early', text: expect.stringContaining('no tree loaded') };
 
   expect([ok, warnings]).toMatchObject([true, [warning, warning]]);
