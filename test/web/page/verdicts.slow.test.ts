@@ -158,6 +158,13 @@ test("each save and each edit gives the whole script's verdict, and keeps the re
   expect(page.getState().live.progress.failedLines).toMatchObject([{ line: 9, event }]);
 });
 
+test('a fault that never fires is a failed line', async () => {
+  const page = await openPage(
+    linkTo('name: Unfired\nscript:\n  - until: all serving\n  - hold: { type: COMMIT, to: s2 }\n', 0, true),
+  );
+  expect([statusOf(page), page.getState().verdict.failedLines?.count]).toEqual(['failed-lines', 1]);
+});
+
 function marginOf(text: string): ScenarioCheckResult {
   const checked = handleEditorRequest({
     kind: 'check',
@@ -296,7 +303,7 @@ test('a lecture keeps its answer at its question, and Present shows no step befo
   for (const address of [
     `${BUG}&e=0`,
     '#s=failures/leader-crash',
-    linkTo(withoutExpectations('bugs/zookeeper-4643'), 850),
+    linkTo(withoutExpectations('bugs/zookeeper-4643'), 800),
   ]) {
     const atQuestion = await openPage(address);
     expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);

@@ -1,15 +1,17 @@
 /** Why the first failed line failed. Each entry leads to its moment. */
 import type { ReactElement } from 'react';
+import { describeFailure, summarizeFailure } from '../../../src/text/failures.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { goTo } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
+import { useStore } from '../../store/store.ts';
 import { FAILED_LINE_TEXT as TEXT } from '../../text/failed-line.ts';
 import './line-why.css';
 
 export function LineWhy({ count }: { readonly count: number }): ReactElement {
   const answer = useQuery('lineExplanation', null, { dependsOn: String(count), isPartial: ({ isDone }) => !isDone });
   if (answer?.isDone !== true) return <output className="muted">{TEXT.working}</output>;
-  if (answer.why === null) return <p>{TEXT.unknown}</p>;
+  if (answer.why === null) return <WithoutHistory />;
 
   const { line, place, event, at, mismatch, cause, steps, omitted, remarks, others } = answer.why;
   return (
@@ -47,4 +49,10 @@ export function LineWhy({ count }: { readonly count: number }): ReactElement {
       )}
     </div>
   );
+}
+
+/** A fault that never fired has no history, but its result gives the reason. */
+function WithoutHistory(): ReactElement {
+  const unfired = useStore(({ verdict }) => verdict.scripted?.missed.find(({ isUnfired }) => isUnfired === true));
+  return <p>{unfired === undefined ? TEXT.unknown : summarizeFailure(describeFailure(unfired))}</p>;
 }

@@ -2,7 +2,7 @@
 import { listFailedLines } from '../../../src/explain/line/failure.ts';
 import type { Violation } from '../../../src/properties/catalog.ts';
 import { leadingViolation } from '../../../src/properties/violation-order.ts';
-import { expectedViolations, reportedInvariant } from '../../../src/simulation/outcome.ts';
+import { expectedViolations, failsRun, reportedInvariant } from '../../../src/simulation/outcome.ts';
 import { playToResult, type RunResult } from '../../../src/simulation/result.ts';
 import type { Run } from '../../../src/simulation/run-scenario.ts';
 import { hasEnded, openSimulation } from '../../../src/simulation/simulation.ts';
@@ -33,11 +33,13 @@ function* forecastRun(run: Run, isJudged: boolean): Generator<void, Forecast | n
   if (!hasEnded(simulation) || (isEndless && !hasOwnEnd)) return null;
 
   const { ok, events, expectations, properties } = result;
+  const judged = isJudged ? expectations : monitor.outcome.decided;
+  const unfired = judged.filter((each) => each.isUnfired === true && failsRun(each));
   const violations = [...monitor.checker.violations, ...(hasOwnEnd ? listFinalViolations(run, result) : [])];
   return {
     // In an endless run, the user watches what their actions lead to.
     violation: isEndless && !isScripted ? null : leadingViolation(violations, reportedInvariant(scenario)),
-    failedLines: listFailedLines(scenario, isJudged ? expectations : monitor.outcome.decided),
+    failedLines: [...listFailedLines(scenario, judged), ...unfired],
     failedAt: failedAt ?? events,
     isEndless,
     result: {
