@@ -110,7 +110,8 @@ function findMatches(index: WordIndex, part: QueryPart): Map<number, Match> {
     return search.search(phrase).filter(({ id }) => !phrase.includes(' ') || stems[Number(id)]?.includes(inOrder));
   };
 
-  const exact = search.search(said);
+  // The end of a time such as 7.464 isn't a ticket's number.
+  const exact = search.search(said).filter(({ id }) => !isTicket || !stems[Number(id)]?.includes(`.${said} `));
   const typed =
     exact.length > 0 || isTicket ? exact : search.search(said, { prefix: true, fuzzy: said.length > 5 && 0.2 });
 

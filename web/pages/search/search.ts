@@ -29,7 +29,7 @@ const SHORT_IDENTIFIER_MAX = 7;
 const ABOUT_THE_READER = /\b(?:i|my|we|our|how to)\b/i;
 /** Such a query lifts the penalty on the pages about Zablab's own development. */
 const ABOUT_THE_PROJECT =
-  /\b(?:contribut|pull request|(?:the|this|your) (?:project|repo|codebase|source code)|add\b.* to zablab|built-in (?:scenario|lesson))/i;
+  /\b(?:changelog|contribut|pull request|(?:the|this|your) (?:project|repo|codebase|source code)|add\b.* to zablab|built-in (?:scenario|lesson))/i;
 const QUESTION = /^\W*(?:how|what|which|where|when|who|why|can|could|should|is|are|do|does)\b/i;
 const COMPARISONS = [/\bdifferences? between (.+) and (.+)/i, /(.+) (?:vs\.?|versus) (.+)/i];
 /** The guides to scripting a report and to changing a rule. */
