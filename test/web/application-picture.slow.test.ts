@@ -46,7 +46,7 @@ test('a deleted znode and old values are struck out for a while, and no row move
   const keysOf = () => pictureOf(session).znodes.map((row) => row?.key);
   const before = keysOf();
 
-  playOn(session, { kill: 'worker1' }, 8.1);
+  playOn(session, { kill: 'worker1' }, 7.7);
   const struck = pictureOf(session);
   expect(keysOf()).toEqual(before);
   expect(rowsOf(session)).toContain('/workers/worker1, deleted');
@@ -61,7 +61,7 @@ test('a deleted znode and old values are struck out for a while, and no row move
   playOn(session, 12);
   expect(keysOf()).toEqual(before.map((key) => (key === '/workers/worker1' ? undefined : key)));
   expect(pictureOf(session).znodes.filter((row) => row?.kind === 'znode' && row.oldValue !== null)).toEqual([]);
-  moveTo(session, { jumpTo: 8.1e6 });
+  moveTo(session, { jumpTo: 7.7e6 });
   expect(pictureOf(session)).toEqual(struck);
 });
 

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { peek } from '../../src/base/parts.ts';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { findWorkingQuorum } from '../../src/ensemble/health.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { eventsBetween } from '../../src/simulation/timeline.ts';
 import type { ApplicationStage } from '../../src/view/application/stage.ts';
@@ -196,7 +197,7 @@ test.for(listRuns('service-registry', 'lock'))(
 );
 
 test('a deadline holds at every event while the last heartbeat travels to the leader', () => {
-  const session = play(appText('master-failover'), 2.254, { kill: 'master1' });
+  const session = play(withSimpleTiming(appText('master-failover')), 2.254, { kill: 'master1' });
   const first = session.cursor.ensemble.world.events;
   const last = playOn(session, 4).cursor.ensemble.world.events;
 

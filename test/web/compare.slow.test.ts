@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { findDecisiveEvent } from '../../src/explain/divergence/decisive-difference.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { impactText } from '../../web/text/fault-result.ts';
 import {
   branchInfo,
@@ -286,7 +287,7 @@ test('saved branches are restored with their names, parents, seeds, and events',
   chooseBranch(session, 2, 650);
   const saved = branchInfo(session);
   const restored = restoreSession(
-    { text: scenarioText('failures/leader-crash'), file: 'saved.yaml', event: 650 },
+    { text: withSimpleTiming(scenarioText('failures/leader-crash')), file: 'saved.yaml', event: 650 },
     saved,
     () => {},
   );

@@ -7,6 +7,7 @@ import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { isDemonstration } from '../../src/scenario/demonstration.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { isSuperseded } from '../../src/scenario/superseded.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { clientMenu, messageMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
@@ -144,7 +145,8 @@ test('the best log also wins among five servers', () => {
 
 test('a lost packet is retransmitted, so the write that needs it commits late, and losing it again doubles the wait', () => {
   const commitTime = (losses: number): number => {
-    const session = open('basics/one-write');
+    // With realistic timing, later packets can have a lost one repeated sooner.
+    const session = openSession({ text: withSimpleTiming(scenarioText('basics/one-write')), file: 'a.yaml' });
     click(session, [{ kill: 's2' }]);
     const findAck = () => stateOf(session).stage.messages.find(({ type, zxid }) => type === 'ACK' && zxid === '1.3');
     while (findAck() === undefined) moveTo(session, { step: 1, node: -1 });
