@@ -47,7 +47,7 @@ test('lost pings never appear in the key events', () => {
 });
 
 test("background writes count up in one row, and the user's own write starts a new one", () => {
-  const session = play('{ servers: 3 }', [traffic('2/s'), 'wait: 5.2s', 'alice: create /mine'], 9_000_000);
+  const session = play('{ servers: 3 }', [traffic('2/s'), 'wait: 5.2s', 'alice: create /mine'], 9_500_000);
   const texts = sentences(session).slice(-4);
   expect(texts).toEqual([
     expect.stringMatching(/^1\d writes confirmed \(1\d in all\)$/),
