@@ -206,7 +206,9 @@ describe('many seeds', () => {
       }
     };
     const mutations = ['commit-with-minority'];
-    const found = forSeeds([78], { clients: ['alice'], mutations }, (sim) => sim.run(() => write(sim)));
+    const found = forSeeds([78], { clients: ['alice'], mutations, timing: 'simple' }, (sim) =>
+      sim.run(() => write(sim)),
+    );
     await expect(found).rejects.toMatchObject({
       property: 'I-LOSS',
       ledTo: expect.arrayContaining([expect.stringMatching(/ commits 1\.\d, acked by .*s\d$/)]),

@@ -29,7 +29,10 @@ test('report writes all its files, and the trace includes every event', async ()
   );
 
   expect(read('scenario.yaml')).toContain('mutations: ZOOKEEPER-4643');
-  expect(read('trace.ndjson').trimEnd().split('\n').length).toBeGreaterThan(900);
+
+  // The trace's first line is its header.
+  const { events } = JSON.parse((await zablab(['run', 'bugs/zookeeper-4643', '--json'])).out);
+  expect(read('trace.ndjson').trimEnd().split('\n')).toHaveLength(1 + events);
 });
 
 test("a bug's script comes with the files that it imports", () => {
@@ -66,7 +69,7 @@ test('report --no-onset omits the onset chart, and a non-numeric --onset exits w
 test('report --client writes a page about one client, even without a violation', async () => {
   const out = join(folder, 'client');
   const ran = await zablab(['report', 'test/kept/lock-expired.ndjson', '--out', out, '--client', '0x1a29812e1fc0000']);
-  expect(ran).toMatchObject({ code: 0, err: '' });
+  expect(ran).toMatchObject({ code: 0, err: expect.stringMatching(/^zablab: Zablab 0\.1\.0 saved this .*\n$/) });
   const page = readFileSync(join(out, 'client.md'), 'utf8');
   expect(page).toMatch(
     /## Key events[\s\S]*proposes to expire session[\s\S]*takes over and now owns[\s\S]*## Timeline[\s\S]*create -/,

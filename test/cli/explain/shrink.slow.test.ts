@@ -22,6 +22,7 @@ test('shrink accepts a link with clicks, and rejects what only a file can expres
   const text = `name: by hand
 mutations: ack-before-fsync
 mode: coarse
+timing: simple
 clients: [c1]
 until: 30s
 script:
