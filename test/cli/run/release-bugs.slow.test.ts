@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest';
 import { zablab } from '../../support/command-line.ts';
 
+/** The bug needs a write that only the leader has. That's Bob's session, so the stop doesn't wait for it. */
 const OUTAGE = `name: A quorum is lost for a while
+timing: simple
 clients: [{ name: alice, timeout: 10s }, bob]
 script:
   - until: all serving
   - alice: create /config v1
   - alice: create -e /alive
   - alice: get -w /config
-  - stop: s1, s2
+  - { stop: 's1, s2', at: 0s }
   - wait: 5min
   - start: s1, s2
   - until: all serving
