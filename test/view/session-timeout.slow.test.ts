@@ -80,7 +80,7 @@ test('a leader that wins again has restarted the timeout', () => {
     'wait: 15s',
   ]);
 
-  expect(expiry?.text).toMatch(/Its timeout started again at 10\.\d+ s, 12 s earlier, when s3 began epoch 2/);
+  expect(expiry?.text).toMatch(/Its timeout started again at 10\.\d+ s, 11\.4 s earlier, when s3 began epoch 2/);
 });
 
 test('a session that moves gets the timeout of its new connection', () => {
