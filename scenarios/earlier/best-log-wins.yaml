@@ -11,6 +11,7 @@ script:
     within: 5s
   - kill: leader
     as: highest
+    at: 0s
   - until: new leader
     within: 5s
   - start: highest
