@@ -109,8 +109,10 @@ test('steepestRise picks the first of equal rises and respects the minimum dista
 });
 
 test('a fork with a new seed keeps its past and draws its future from that seed', () => {
-  const seeded = openRun(scenario, { seed: 'other' }).ensemble;
-  const redrawn = forkEnsemble(openRun(scenario).ensemble, 'other');
+  // Realistic timing draws the origins of the servers' ticks beforehand, so a fork keeps them.
+  const simple = parseScenario(`${HALF_LOST}timing: simple\n`, 'x.yaml');
+  const seeded = openRun(simple, { seed: 'other' }).ensemble;
+  const redrawn = forkEnsemble(openRun(simple).ensemble, 'other');
   for (const { world } of [seeded, redrawn]) runUntil(world, Infinity, 500);
   expect(hashText(redrawn.world.hash)).toBe(hashText(seeded.world.hash));
   const run = openRun(scenario).ensemble;

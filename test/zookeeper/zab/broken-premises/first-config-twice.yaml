@@ -3,11 +3,11 @@ ensemble: { reconfigEnabled: true, skipACL: true }
 start: none
 liveWithin: 3s
 script:
-  - hold: { type: UPTODATE, to: s1 }
+  - hold: { type: UPTODATE, to: s1, optional: true }
   - start: s1, s3
   - until: s3 serving
   - kill: s1, s3
-  - hold: { type: UPTODATE, to: s2 }
+  - hold: { type: UPTODATE, to: s2, optional: true }
   - start: s1, s2
   - until: s1 serving
   - kill: s1, s2

@@ -1,4 +1,5 @@
 name: A new voter establishes a leader before it knows that it votes
+timing: simple
 ensemble: { servers: 5, reconfigEnabled: true, skipACL: true }
 clients:
   - { name: alice, servers: s5, timeout: 40s }
