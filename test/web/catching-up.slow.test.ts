@@ -107,7 +107,7 @@ test('a TRUNC is explained, and strikes out what it removes', () => {
   expect(syncCaptions(session)).toMatchInlineSnapshot(`
     [
       "s1 is missing nothing, so s5 sends an empty DIFF.",
-      "s3 is missing nothing, so s4 sends an empty DIFF.",
+      "s2 is missing nothing, so s4 sends an empty DIFF.",
       "s1’s log ends at 1.3, which s4 hasn’t committed, so s4 tells it to truncate (TRUNC).",
       "s1 discards 1.3, which alice wrote to /a. It was never committed, so never confirmed.",
       "s4 tells s1 that it may serve clients (UPTODATE).",

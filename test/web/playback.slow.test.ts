@@ -337,7 +337,7 @@ test('a scripted run shows its first write in steps, and no caption is too short
       "s3 leads, and all three servers are in sync.",
       "alice sends “create /greeting hello” to s1.",
       "The leader, s3, proposes alice’s write as transaction 1.3.",
-      "s2 and s3 fsynced and acked 1.3. That’s a quorum, so s3 commits it.",
+      "s1 and s2 fsynced and acked 1.3. That’s a quorum, so s3 commits it.",
       "s1 has applied 1.3, so it confirms alice’s “create /greeting hello”: created /greeting.",
       "bob’s “sync /greeting” is confirmed: ok.",
       "s2 answers bob’s “get -w /greeting” from its own copy: "hello" (version 0). It also sets a watch.",
@@ -346,7 +346,7 @@ test('a scripted run shows its first write in steps, and no caption is too short
       "alice’s “create /members” is confirmed: created /members.",
       "bob’s “create -e /members/bob” is confirmed: created /members/bob.",
       "s1 answers alice’s “ls /members” from its own copy: []. That’s stale: it hadn’t applied bob’s write, 1.6.",
-      "s3 leads, and all three servers are in sync. Writes take about 4.5 ms.",
+      "s3 leads, and all three servers are in sync. Writes take about 4.3 ms.",
     ]
   `);
 });
