@@ -26,6 +26,7 @@ script:
 
 /** Another one. s3 tries to connect to s1 during a partition, and needs s1's vote afterward. */
 const PENDING = `mutations: ZOOKEEPER-4394
+timing: simple
 mode: coarse
 ensemble: { tickTime: 200ms }
 clients: [{ name: c2, connectDelay: 100ms }]
