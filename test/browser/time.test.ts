@@ -67,10 +67,10 @@ suite('browser', findChromium(), (chromium) => {
   test('the timeline shows what is coming, describes the mark under the pointer, and scrubs by mouse and keyboard', async () => {
     const page = await openAt(100, 'failures/leader-crash');
     await showLanes(page);
-    const { x, y } = (await region(page, 'Timeline').getByText('Kill s3').boundingBox())!;
+    await region(page, 'Timeline').getByText('Kill s3').waitFor();
+    const { x, y, width, height } = (await page.locator('.lanes-faults > path').boundingBox())!;
 
-    // A label starts 8 pixels after its mark.
-    await page.mouse.move(x - 8, y + 5);
+    await page.mouse.move(x + width / 2, y + height / 2);
     await page.locator('.lanes-hint').getByText('Kill s3').waitFor();
     await page.mouse.down();
     await node(page, /^s3 Down/)
