@@ -36,9 +36,9 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test("a sequential name keeps its number in a client's bubble and in Logs", async () => {
-    const page = await look('#s=services/recipes&seed=1&e=740', { viewport: { width: 1366, height: 680 } });
+    const page = await look('#s=services/recipes&seed=1&e=741', { viewport: { width: 1366, height: 680 } });
     await page.locator('.subject-request').getByText(/…0+1$/).waitFor();
-    await page.locator('.log-latest').getByText('create /queue/alice-696-…1').waitFor();
+    await page.locator('.log-latest').getByText('create /queue/alice-697-…1').waitFor();
     expect(await listCut(page, '.subject-request b')).toEqual([]);
   });
 

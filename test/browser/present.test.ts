@@ -54,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a remote steps through the violation to the answers and back', { tags: ['full'] }, async () => {
-    const page = await openAt(865, 'bugs/zookeeper-4643');
+    const page = await openAt(832, 'bugs/zookeeper-4643');
     await page.keyboard.press('f');
     const goOnTo = async (slide: string): Promise<void> => {
       while ((await page.locator(`[data-slide=${slide}]`).count()) === 0) {

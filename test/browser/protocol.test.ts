@@ -10,7 +10,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
   test('clicking a rule jumps to its next firing, and shows its conditions with their values', async () => {
-    const page = await bench.openAt(694, 'bugs/zookeeper-4643');
+    const page = await bench.openAt(661, 'bugs/zookeeper-4643');
     await showProtocol(page);
     await page.locator('.protocol [aria-current=true]', { hasText: 'chooseHistory' }).waitFor();
     expect(await accessibilityViolations(page, '.protocol')).toEqual([]);
