@@ -128,6 +128,15 @@ test("a follower that's back before its former thread ends isn't out", () => {
   expect(reportOn([s2, s3]).rootCause?.title).toBe('The leader, s3, stopped or was killed');
 });
 
+test('a follower that froze just before its leader died is named, although nobody had missed it', () => {
+  const logs = [
+    follows(0, 1) + losesLeader(130, 1) + follows(131, 1),
+    follows(0, 2) + losesLeader(100, 2) + refusedBy(100, 2, 3) + leads(131, 2),
+    leads(0, 3),
+  ];
+  expect(reportOn(logs).rootCause?.title).toBe('The leader, s3, stopped or was killed, and s1 was unresponsive too');
+});
+
 describe('"no incident" needs a timeline without one', () => {
   const loses = (sid: number): string => warn(100, sid, 'Exception when following the leader');
   const elects = (sid: number): string => info(100, sid, `New election. My id = ${sid}, proposed zxid=0x200000011`);

@@ -169,6 +169,18 @@ export function describeDismissed(
   return { ...common, kind: 'frozen', resumedMs: report.atMs, evidence };
 }
 
+/** Returns the followers that noticed only much later that their leader's process had ended at this time. */
+export function listLateFollowers(atMs: number, timeline: LogTimeline): Dropout[] {
+  const followers = timeline.servers.filter((each) => periodAt(each, atMs - ELECTION_START_MS)?.state === 'following');
+  return followers.flatMap(({ name }): Dropout[] => {
+    const report = findLossReport(name, atMs - ELECTION_START_MS, timeline);
+    if (report === undefined || report.atMs < atMs + ELECTION_START_MS) return [];
+
+    const evidence = [{ server: name, text: `${name} notices only now.`, quotes: [toQuote(report)] }];
+    return [{ name, kind: 'silent', missedMs: null, hasTimedOut: false, evidence }];
+  });
+}
+
 function closingEvidence(name: string, leader: LoggedServer, closedMs: number, { events }: LogTimeline): Evidence[] {
   const near = between(events, ({ atMs }) => atMs, closedMs, closedMs + EXIT_MS);
   const goodbye = near.find(({ server, pattern }) => server === leader.name && pattern?.shows === 'dismisses');
@@ -214,18 +226,23 @@ const STATES: Readonly<Record<DropoutKind, string>> = {
   gone: 'outside the quorum',
 };
 
+/** Returns a word such as "down" that's true of all these servers. */
+export function describeState(dropouts: readonly Dropout[]): string {
+  const [kind = 'gone', another] = new Set(dropouts.map((each) => each.kind));
+  return STATES[another === undefined ? kind : 'gone'];
+}
+
 /** Returns the cause of an outage, together with the earlier faults. They reach its title if they used up the spares. */
 export function withEarlierDropouts(
   cause: Finding,
   { dropouts: earlier, usedUpSpares }: EarlierDropouts,
   timeline: LogTimeline,
 ): Finding {
-  const [first] = earlier;
-  if (first === undefined) return cause;
+  if (earlier.length === 0) return cause;
 
   const names = joinWithAnd(earlier.map(({ name }) => name));
   const were = earlier.length === 1 ? 'was' : 'were';
-  const state = STATES[earlier.every(({ kind }) => kind === first.kind) ? first.kind : 'gone'];
+  const state = describeState(earlier);
   const histories = earlier.map((each) => `${each.name} had been ${STATES[each.kind]}${sinceText(each, timeline)}`);
 
   if (!usedUpSpares) return { ...cause, summary: `${cause.summary} ${joinWithAnd(histories)}.`.trimStart() };

@@ -14,9 +14,11 @@ import {
 } from '../timeline.ts';
 import {
   costsQuorum,
+  describeState,
   isEarlier,
   limitSettings,
   listDropouts,
+  listLateFollowers,
   LOSS_REPORT_RULE_IDS,
   type DiagnosedLogs,
   type Dropout,
@@ -107,7 +109,7 @@ export function findLeaderLosses(logs: DiagnosedLogs): DiagnosedLoss[] {
     if (finding === null) continue;
 
     const onset = onsetOf(loss, finding, syncLimitMs(limitSettings(leader, servers)));
-    const missing = listMissingVoters(loss, timeline);
+    const missing = listMissingVoters(loss, finding, timeline);
     const alongside = missing.filter((each) => !isEarlier(each, loss.atMs));
     losses.push({
       leader,
@@ -161,23 +163,30 @@ function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEve
 }
 
 /** Returns the other servers that were out, if that's why no election could replace the leader. */
-function listMissingVoters({ atMs, untilMs, dropouts }: LeaderLoss, timeline: LogTimeline): readonly Dropout[] {
-  const missing = dropouts.filter((each) => each.kind === 'stopped' || isEarlier(each, atMs));
+function listMissingVoters(loss: LeaderLoss, finding: Finding, timeline: LogTimeline): readonly Dropout[] {
+  const { atMs, untilMs, dropouts, reports } = loss;
+  const known = dropouts.filter((each) => each.kind === 'stopped' || isEarlier(each, atMs));
+
+  // A process that ends closes its connections, which every running follower notices at once.
+  const hasClosed = finding.id === 'leader-stopped' && reports[0]?.match?.rule.id !== 'leader-silent';
+  const late = hasClosed ? listLateFollowers(atMs, timeline) : [];
+  const missing = [...known, ...late.filter(({ name }) => !known.some((each) => each.name === name))];
   return untilMs - atMs > ELECTION_START_MS && costsQuorum(missing.length + 1, timeline) ? missing : [];
 }
 
-/** Adds the servers that went down together with the leader. */
+/** Adds the servers that were first missed together with the leader. */
 function withDropoutsAlongside(finding: Finding, leader: LoggedServer, down: readonly Dropout[]): Finding {
   if (down.length === 0) return finding;
 
   const names = down.map(({ name }) => name);
+  const state = describeState(down);
   const subject = `${joinWithAnd(names)} ${down.length === 1 ? 'was' : 'were'}`;
   return {
     ...finding,
-    title: `${finding.title}, and ${subject} down too`,
+    title: `${finding.title}, and ${subject} ${state} too`,
     summary: `Without ${joinWithAnd([leader.name, ...names])}, there was no quorum. ${finding.summary}`,
     evidence: inTimeOrder([...finding.evidence, ...down.flatMap(({ evidence }) => evidence)]),
-    steps: [...finding.steps, `Find out why ${subject} down, and alert on each server that leaves the quorum.`],
+    steps: [...finding.steps, `Find out why ${subject} ${state}, and alert on each server that leaves the quorum.`],
   };
 }
 
