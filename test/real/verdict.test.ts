@@ -175,6 +175,7 @@ describe('the forecast for a release', () => {
     expect(findOtherExplainingBugs(model, 's1', forecast, firstViolationOf(forecast.result))).toEqual([
       'ZOOKEEPER-4643',
       'ZOOKEEPER-3023',
+      'recovered-log-not-fsynced',
     ]);
 
     const followed = selectLockstepBugs(model, 's1', forecast);
