@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { withSimpleTiming } from '../../src/scenario/timing.ts';
 import { branchInfo, chooseBranch, clicksOf } from '../../web/worker/branches.ts';
 import { DEFAULT_SCENARIO } from '../../web/worker/default-scenario.ts';
 import { frameAt } from '../../web/worker/frame.ts';
@@ -65,7 +66,7 @@ test("replaying a run's clicks in a fresh session reproduces the run", () => {
   moveTo(session, { time: 4_000_000 });
   const { cursor } = frameAt(session, NOTHING);
   const again = openSession({
-    text: scenarioText('basics/first-steps'),
+    text: withSimpleTiming(scenarioText('basics/first-steps')),
     file: 'again',
     clicks: clicksOf(activeBranch(session)),
     event: cursor.event,
