@@ -41,6 +41,9 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Zoë’s answer').waitFor();
     await dropText(page, '// Another lab', 'sync.ts');
     await page.getByText('This lab’s file is vote.ts').waitFor();
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Open')]);
+    await chooser.setFiles('test/kept/work-file-0.17.0.json');
+    await page.getByText('isn’t a file like this lab’s vote.ts').waitFor();
     await dropText(page, '// From the file', 'vote (1).ts');
     await page.getByText('// From the file').waitFor();
     await page.getByRole('button', { name: 'Other versions' }).waitFor();

@@ -21,6 +21,7 @@ export const LABS_TEXT = {
   open: 'Open',
   save: 'Save',
   handIn: (file: string): string => `To hand in your work, press Save and submit ${file}.`,
+  otherKind: (chosen: string, own: string): string => `${chosen} isn’t a file like this lab’s ${own}.`,
   otherFile: (dropped: string, own: string): string =>
     `This lab’s file is ${own}, but you dropped ${dropped}. Drop that on its own lab, or press Open to use it here.`,
   reset: 'Start over',

@@ -17,13 +17,14 @@ export const WORK_FILE_TEXT = {
     ];
     if (parts.length === 0) return 'It had no finished lesson, score, code, or draft that wasn’t here already.';
 
-    const versions = programs === 0 ? '' : ' A lab lists its code under Other versions.';
+    const versions =
+      programs === 0 ? '' : ' If a lab still shows older code, open the newer code from its Other versions.';
     return `It added ${joinWithAnd(parts)}, and replaced no code or draft.${versions}`;
   },
   refused: (name: string, refusal: Refusal): string => {
     if (refusal.problem === 'newer') return `${name} is from a newer Zablab. Open it with that version.`;
 
     const flaw = refusal.problem === 'damaged' ? `has an invalid "${refusal.field}"` : 'is cut off or isn’t JSON';
-    return `${name} ${flaw}, so nothing was added. Save it again in the other browser.`;
+    return `${name} ${flaw}, so nothing was added. Choose the zablab-work.json that Learn saved.`;
   },
 } as const;

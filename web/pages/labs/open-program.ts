@@ -12,8 +12,14 @@ import { programOf } from './program.ts';
 import { findLab } from './selected-lab.ts';
 
 export function pickProgram(lab: LoadedLab): void {
-  const ending = submissionFileName(lab).replace(/^.*\./, '.');
-  chooseFiles({ accept: ending, multiple: false }, ([file]) => file && void openProgramFile(lab, file));
+  const own = submissionFileName(lab);
+  const ending = own.replace(/^.*\./, '.');
+  chooseFiles({ accept: ending }, ([file]) => {
+    if (file === undefined) return;
+
+    if (file.name.endsWith(ending)) void openProgramFile(lab, file);
+    else reportFileError(LABS_TEXT.otherKind(file.name, own));
+  });
 }
 
 /** Resolves to false if the file isn't meant for the shown lab, such as a scenario. */

@@ -20,5 +20,5 @@ async function saveWorkFile(): Promise<void> {
 }
 
 async function pickWorkFile(): Promise<void> {
-  (await import('../../panes/editor/open-file.ts')).pickFile();
+  (await import('../../panes/editor/open-file.ts')).pickWorkFile();
 }

@@ -61,6 +61,10 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   if (outcome === 'open' && scripts.length > 0 && EMBEDDED === null) closeEditor();
 }
 
+export function pickWorkFile(): void {
+  chooseFiles({ accept: '.json' }, ([file]) => file && void openWorkFile(file));
+}
+
 async function openWorkFile(file: File): Promise<void> {
   const text = await readFileText(file, WORK_BYTES_MAX);
   if (text !== null) (await import('./carry-work.ts')).openWork(text, file.name);
