@@ -1,4 +1,4 @@
-/** Any text can be a seed, but whoever writes `1..20`, `1-20`, or `1,2,3` means several. */
+/** Any text can be a seed, but `1..20`, `1-20`, and `1,2,3` are meant as several. */
 
 const RANGE = /^(\d+)(?: *(?:\.{2,3}|-) *|(?:, *\d+)*, *)([1-9]\d*)$/;
 

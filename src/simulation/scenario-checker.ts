@@ -101,7 +101,7 @@ function compareWithSavedRun(
   else if (savedHash !== null && hashText(world.hash) === savedHash) outcome.matchesSavedRun = true;
 }
 
-/** Decides the run's end after the last event before its default end. Whoever acts from outside chooses the moment. */
+/** Decides the run's end after the last event before its default end. A run with outside input keeps that end. */
 function settleAtEnd(scenario: Scenario, { checker, outcome, measurements }: CheckerState, ensemble: Ensemble): void {
   const { quietSince, settling, lastEntry, traced } = outcome;
   if (quietSince === null || settling !== null || lastEntry > 0) return;

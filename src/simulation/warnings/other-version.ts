@@ -26,7 +26,7 @@ function describeSavedRun(run: Run, simulation: ScenarioSimulation, isOver: bool
   const { traceVersion = null, traceHash, seed } = run.scenario.document;
   if (traceVersion === null) return null;
 
-  // Whoever changes the seed or the bugs expects another run.
+  // With another seed or other bugs, the user expects another run.
   if (!hasOwnMutations(run) || (seed !== undefined && String(seed) !== run.seed)) return null;
 
   if (traceHash === hashText(ensemble.world.hash) && hasSavedViolations(run, simulation)) return null;
