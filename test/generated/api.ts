@@ -15,13 +15,17 @@ const ENTRY_POINTS = [
   ['zablab/gateway', ['src/gateway/library-types.d.ts'], '[Test any client over TCP](real-clients.md)'],
 ] as const;
 
-const INTRODUCTION = `This page follows the package's type declarations. Those of a scenario's parts are generated from its schema:
+const INTRODUCTION = `This page follows the package's type declarations. The types in this table have no section of their own:
 
 | Type | Holds |
 |---|---|
 | \`Scenario\`, \`ScenarioClient\` | The keys of [a scenario](scenario-format.md), except those for lessons, saved runs, and \`explore\` |
+| \`SimulateOptions\`, \`SeedsOptions\`, \`ServerOptions\`, \`ClientOptions\` | The basic keys of a [\`Setup\`](#setup), a [\`SeedsSetup\`](#seedssetup), a server, and a client, with plain strings |
 | \`Fault\`, \`ScriptLine\` | A [verb](reference/verbs.md) with its modifiers. A \`ScriptLine\` can also wait, check, or send a client's command |
 | \`Condition\`, \`Target\`, \`Preset\`, \`ErrorCode\`, and other names | Any string. Your editor suggests the known ones in arguments, and after a cast such as \`error.code as ErrorCode\` |`;
+
+/** These only repeat some keys of other types, so the introduction names them. */
+const SUBSETS = ['SimulateOptions', 'SeedsOptions', 'ServerOptions', 'ClientOptions'];
 
 function sectionsOf(path: string): string[] {
   const source = readFileSync(path, 'utf8');
@@ -60,7 +64,7 @@ export function apiPage(): string {
   const parts = ENTRY_POINTS.flatMap(([name, paths, guide]) => [
     `## ${name}`,
     `The guide is ${guide}.`,
-    ...paths.flatMap(sectionsOf),
+    ...paths.flatMap(sectionsOf).filter((section) => !SUBSETS.some((name) => section.startsWith(`### ${name}\n`))),
   ]);
   const page = ['# API reference', INTRODUCTION, ...parts].join('\n\n');
   return `${page}\n`;

@@ -15,13 +15,17 @@ function countSavedReproductions(): number {
   return RELEASE_BUGS.filter(({ id }) => records[id]?.runs?.some(({ outcome }) => outcome === 'shown')).length;
 }
 
+function linkToTicket(text: string, ticket: string): string {
+  return `[${text}](https://issues.apache.org/jira/browse/${ticket})`;
+}
+
 function rowOf(bug: Mutation): Row {
   const { id, versions, shownOnlyBy } = bug;
   const evidence = bugEvidenceOf(bug);
   const { tickets, confirmedAs, note } = evidence;
-  const links = tickets.map(
-    (ticket) => `[${ticket.replace('ZOOKEEPER-', '')}](https://issues.apache.org/jira/browse/${ticket})`,
-  );
+  const links = tickets
+    .filter((ticket) => ticket !== id)
+    .map((ticket) => linkToTicket(ticket.replace('ZOOKEEPER-', ''), ticket));
   const label = links.length === 0 ? evidenceText(evidence) : `${evidenceText(evidence)} (${links.join(', ')})`;
   const sentences = [
     `${label}.`,
@@ -30,7 +34,8 @@ function rowOf(bug: Mutation): Row {
     confirmedAs === null ? null : code(`--real ${confirmedAs}`),
   ];
 
-  const title = `${code(id)}: ${stripIssueId(mutationTitle(id), id)}`;
+  const name = tickets.includes(id) ? linkToTicket(code(id), id) : code(id);
+  const title = `${name}: ${stripIssueId(mutationTitle(id), id)}`;
   return [title, versions, sentences.filter((sentence) => sentence !== null).join(' ')];
 }
 

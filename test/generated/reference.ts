@@ -43,7 +43,7 @@ I-PREM reports a dangerous state before further faults have turned it into harm.
 It isn't checked with real clients or imported data, or once a disk has lost data or the members were edited by hand.`;
 
 /** The page describes these once. */
-const COMMON_OPTIONS = ['--json print the result as JSON', '--quiet print only the answer'];
+const COMMON_OPTIONS = /^--json print the result as JSON$|^--quiet /;
 
 /** Every page that isn't a guide, in the order in which the manual's test follows them. */
 const OTHER_PAGES = `* **Scenarios:** [format](scenario-format.md), [verbs](reference/verbs.md), [settings](reference/settings.md), [invariants](reference/invariants.md), [workbench](reference/workbench.md), [experiments](reference/experiments.md), [programs](reference/programs.md)
@@ -100,7 +100,7 @@ async function readCommands(name: string): Promise<CommandHelp[]> {
   const [usage = '', , does = ''] = help.split('\n');
   const rows = [...(help.split('\nExamples:')[0] ?? '').matchAll(/^([A-Z][a-z ]+):$/gm)]
     .flatMap(([, section = '']) => rowsOf(help, section))
-    .filter(([term, meaning]) => term !== '-h, --help' && !COMMON_OPTIONS.includes(`${term} ${meaning}`));
+    .filter(([term, meaning]) => term !== '-h, --help' && !COMMON_OPTIONS.test(`${term} ${meaning}`));
   return [
     { name, summary: `${does.charAt(0).toUpperCase()}${does.slice(1)}: ${code(usage.replace('Usage: ', ''))}`, rows },
   ];
@@ -111,9 +111,7 @@ async function readCommands(name: string): Promise<CommandHelp[]> {
  * its commonest.
  */
 function findSharedOptions(commands: readonly CommandHelp[]): Map<string, string> {
-  const options = commands
-    .flatMap(({ rows }) => rows)
-    .filter(([term = '']) => term.startsWith('--') && term !== '--quiet');
+  const options = commands.flatMap(({ rows }) => rows).filter(([term = '']) => term.startsWith('--'));
   const countOf = (row: Row): number => options.filter((each) => each.join() === row.join()).length;
   const repeated = options.filter((row) => countOf(row) > 1).toSorted((a, b) => countOf(a) - countOf(b));
   const meanings = new Map(repeated.map(([term = '', meaning = '']) => [term, meaning]));
@@ -176,6 +174,30 @@ export async function commandsPage(): Promise<string> {
   ].join('\n');
 }
 
+/** Names each of ZooKeeper's summaries once, instead of once for each of its statistics. */
+function metricsText(): string {
+  const names: readonly string[] = METRIC_NAMES;
+  const statistics = ['avg_', 'min_', 'max_', 'cnt_', 'sum_'];
+  const percentiles = ['p50_', 'p95_', 'p99_', 'p999_'];
+  const hasAll = (prefixes: readonly string[], stem: string): boolean =>
+    prefixes.every((prefix) => names.includes(prefix + stem));
+
+  const summaries = names.map((name) => name.replace(/^avg_/, '')).filter((stem) => hasAll(statistics, stem));
+  const withPercentiles = summaries.filter((stem) => hasAll(percentiles, stem));
+  const covered = new Set([
+    ...summaries.flatMap((stem) => statistics.map((prefix) => prefix + stem)),
+    ...withPercentiles.flatMap((stem) => percentiles.map((prefix) => prefix + stem)),
+  ]);
+
+  const listOf = (items: readonly string[]): string => items.map(code).join(', ');
+  const rows = [
+    ['None', listOf(names.filter((name) => !covered.has(name)))],
+    [listOf(statistics), listOf(summaries.filter((stem) => !withPercentiles.includes(stem)))],
+    [listOf([...statistics, ...percentiles]), listOf(withPercentiles)],
+  ];
+  return `## Metrics\n\nZablab models these metrics of ZooKeeper's \`mntr\` command, and a scenario can use them in conditions and under \`show\`. Some need a prefix, as in \`avg_fsynctime\`.\n\n${table(['Prefixes', 'Metrics'], rows)}`;
+}
+
 export async function settingsPage(): Promise<string> {
   const lists = listJson.parse(JSON.parse((await zablab(['list', '--json'])).out));
   const settings = (kind: string): string =>
@@ -212,7 +234,7 @@ export async function settingsPage(): Promise<string> {
         ]),
       ),
     )}`,
-    `## Metrics\n\nZablab models the following metrics of ZooKeeper's \`mntr\` command, and a scenario can use them in conditions and under \`show\`: ${METRIC_NAMES.map(code).join(', ')}.\n`,
+    metricsText(),
     `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is ZooKeeper's \`master\` branch with every known fix, including [Zablab's own](../concepts.md#bugs-and-presets).\n\nThe presets are ${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}.\n`,
   ].join('\n');
 }
