@@ -14,6 +14,9 @@ export const MEASURES_CHILDREN = process.platform === 'linux';
 
 const TICKS_PER_SECOND = 100;
 
+/** A process never becomes a descendant later, and reading every one after each test would cost more than many tests. */
+let unrelatedPids = new Set<number>();
+
 /**
  * Returns the CPU seconds that this process and its descendants have used, including those still running, such as a
  * browser.
@@ -21,11 +24,11 @@ const TICKS_PER_SECOND = 100;
 export function cpuSeconds(): number {
   if (!MEASURES_CHILDREN) return ownSeconds();
 
-  const processes = readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .flatMap(readTimes);
+  const pids = new Set(readdirSync('/proc').map(Number).filter(Number.isInteger));
+  const processes = [...pids.difference(unrelatedPids)].flatMap(readTimes);
   const family = processes.filter(({ pid }) => pid === process.pid);
   for (const { pid } of family) family.push(...processes.filter(({ parent }) => parent === pid));
+  unrelatedPids = pids.difference(new Set(family.map(({ pid }) => pid)));
 
   return family.reduce((sum, { seconds }) => sum + seconds, 0);
 }
@@ -58,7 +61,7 @@ function ownSeconds(): number {
 }
 
 /** Returns nothing if the process has just ended. See proc_pid_stat(5) for the fields. */
-function readTimes(pid: string): ProcessTimes[] {
+function readTimes(pid: number): ProcessTimes[] {
   let stat: string;
   try {
     stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
@@ -69,5 +72,5 @@ function readTimes(pid: string): ProcessTimes[] {
   // The command's name comes first, and may contain spaces and parentheses.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
-  return [{ pid: Number(pid), parent: Number(fields[1]), seconds: ticks / TICKS_PER_SECOND }];
+  return [{ pid, parent: Number(fields[1]), seconds: ticks / TICKS_PER_SECOND }];
 }
