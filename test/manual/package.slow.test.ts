@@ -69,8 +69,20 @@ const GUIDES = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;
 const CONTENTS = GUIDES + readFileSync('docs/reference.md', 'utf8').replaceAll('](', '](docs/');
 const IN_READING_ORDER = PAGES.toSorted((a, b) => CONTENTS.indexOf(`(${a})`) - CONTENTS.indexOf(`(${b})`));
 
-/** These hunt, grade, or run experiments at full size, which is most of this file's cost. */
-const COSTLY_PAGES = ['applications', 'experiments', 'grading', 'labs', 'library', 'own-bugs', 'own-labs'];
+/** These hunt, explore, grade, or run experiments at full size, which is most of this file's cost. */
+const COSTLY_PAGES = [
+  'applications',
+  'distributed-hunts',
+  'experiments',
+  'grading',
+  'hunting',
+  'labs',
+  'library',
+  'own-bugs',
+  'own-labs',
+  'reference/explore',
+  'reference/hunts',
+];
 
 const FOLLOWED_PAGES = sampleWhere(
   IN_READING_ORDER.filter((page) => blocksOf(page).some(({ language }) => language === 'console')),
@@ -84,8 +96,8 @@ function saveFile({ code, file }: Block): void {
 }
 
 test.for(FOLLOWED_PAGES)('the commands in %s print what the page shows', (page) => {
-  // Every `lab start` packs the same copy of Zablab, which no later command uses, so CI packs only the README's.
-  if (page !== 'README.md' && !IS_FULL_RUN) skipPacking();
+  // No later command uses the copy of Zablab that `lab start` packs, and reduced-copy.slow.test.ts tests it in CI.
+  if (!IS_FULL_RUN) skipPacking();
 
   // The pages since the previous test ran no commands, but their files could get in this page's way.
   const earlier = IN_READING_ORDER.slice(0, IN_READING_ORDER.indexOf(page));

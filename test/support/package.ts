@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
+import { inject } from 'vitest';
+import { newFolder } from './folder.ts';
 
 /**
  * Builds these of Vite's modes into `dist`, or all of them. It skips those that are current, and waits if another
@@ -14,10 +16,22 @@ export function buildPackage(...modes: readonly ('production' | 'classic' | 'cjs
 export function unpackPackage(project: string): string {
   const root = join(project, 'node_modules', 'zablab');
   mkdirSync(root, { recursive: true });
+  execFileSync('tar', ['-xzf', packOnce(), '-C', root, '--strip-components=1']);
+  return root;
+}
+
+/** Returns the tarball that the files of this test run share. */
+function packOnce(): string {
+  const tarball = join(inject('scratch'), 'zablab.tgz');
+  if (existsSync(tarball)) return tarball;
+
   buildPackage();
-  const tarball = execFileSync('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', project], {
+  const folder = newFolder();
+  const name = execFileSync('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder], {
     encoding: 'utf8',
   });
-  execFileSync('tar', ['-xzf', join(project, tarball.trim()), '-C', root, '--strip-components=1']);
-  return root;
+
+  // The rename keeps other test processes from reading half a file.
+  renameSync(join(folder, name.trim()), tarball);
+  return tarball;
 }
