@@ -26,7 +26,7 @@ import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
 import { scenariosByRule } from './rule-scenarios.ts';
 import { rulesJson, rulesPage } from './rules.ts';
 import { verbsText } from './verb-reference.ts';
-import { bugsByCondition } from './zab-bugs.ts';
+import { bugsByCondition, ZAB_BUGS_FILE } from './zab-bugs.ts';
 
 export type Generator = () => string | Promise<string>;
 
@@ -70,7 +70,7 @@ export const SLOW_FILES: Readonly<Record<string, Generator>> = {
   'web/pages/bugs/featured.generated.json': featuredBugs,
   'web/pages/learn/cards.generated.json': lessonCards,
   'src/search/effect/rule-scenarios.generated.json': json(scenariosByRule),
-  'web/pages/zab/bugs.generated.json': json(bugsByCondition),
+  [ZAB_BUGS_FILE]: json(bugsByCondition),
   ...Object.fromEntries(EXPERIMENT_NAMES.map((name) => [resultsPath(name), () => experimentResults(name)])),
   'docs/images/outage.svg': marked(outagePlot),
   'docs/images/space-time.svg': marked(sequenceDiagram),

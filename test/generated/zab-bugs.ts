@@ -3,16 +3,13 @@
 import { WAIVERS } from '../../scripts/specification/failing-runs.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import { bugScenarioId, makeBugCatalogEntry } from '../../src/text/bugs/entry.ts';
-import { scenariosIn, verdictOf } from '../spec/support.ts';
+import { checkBugScenarios } from '../spec/support.ts';
 
 const BEST_KNOWN = ['ZOOKEEPER-4643', 'ZOOKEEPER-962', 'ZOOKEEPER-3642', 'ZOOKEEPER-4925', 'commit-with-minority'];
 
-export function bugsByCondition(): object {
-  const rows = scenariosIn('bugs').map(([name, scenario]) => ({
-    name,
-    title: scenario.document.name,
-    withBug: verdictOf(scenario),
-  }));
+export const ZAB_BUGS_FILE = 'web/pages/zab/bugs.generated.json';
+
+export function bugsByCondition(rows = checkBugScenarios()): object {
   const byCondition = [...WAIVERS].map(([id, { rule, condition }]) => {
     const bugs = rows
       .filter(({ withBug }) => withBug.violation?.kind === `${rule}: ${condition}`)

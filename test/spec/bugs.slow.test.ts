@@ -1,20 +1,24 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { optionsWithoutBugs } from '../../src/explain/divergence/first-difference.ts';
+import { bugsByCondition, ZAB_BUGS_FILE } from '../generated/zab-bugs.ts';
 import { everyNth } from '../support/sample.ts';
-import { scenariosIn, verdictOf } from './support.ts';
+import { checkBugScenarios, scenariosIn, verdictOf } from './support.ts';
 
-const BUGS = scenariosIn('bugs');
-
-test("each bug's scenario breaks the pinned condition", async () => {
-  const lines = BUGS.map(([name, scenario]) => {
-    const { status, violation, reason } = verdictOf(scenario);
+test("each bug's scenario breaks the pinned condition, and the Zab page lists it there", async () => {
+  const verdicts = checkBugScenarios();
+  const lines = verdicts.map(({ name, withBug }) => {
+    const { status, violation, reason } = withBug;
     return `${name.padEnd(34)}${violation?.kind ?? reason ?? status}\n`;
   });
   await expect(lines.join('')).toMatchFileSnapshot('golden/bugs.txt');
+
+  const listed = JSON.stringify(JSON.parse(readFileSync(ZAB_BUGS_FILE, 'utf8')));
+  expect(listed, 'run `npm run generate`').toBe(JSON.stringify(bugsByCondition(verdicts)));
 });
 
 test("no bug's scenario breaks a condition with its bug off", () => {
-  const broken = everyNth(BUGS, 6).flatMap(([name, scenario]) => {
+  const broken = everyNth(scenariosIn('bugs'), 6).flatMap(([name, scenario]) => {
     const { status, violation } = verdictOf(scenario, optionsWithoutBugs(scenario, {}));
     return status === 'violated' ? `${name}: ${violation?.kind}` : [];
   });

@@ -4,6 +4,12 @@ import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 
+export interface BugVerdict {
+  readonly name: string;
+  readonly title: string;
+  readonly withBug: PropertyReport;
+}
+
 const FOLDER = new URL('../../scenarios/', import.meta.url);
 
 export function readScenario(name: string): Scenario {
@@ -19,4 +25,13 @@ export function scenariosIn(folder: string): [name: string, scenario: Scenario][
 
 export function verdictOf(scenario: Scenario, options: RunOptions = {}): PropertyReport {
   return runToEnd(openRun(scenario, { ...options, check: ['I-SPEC'] })).properties.find(({ id }) => id === 'I-SPEC')!;
+}
+
+/** Returns the verdict on each bug's scenario. */
+export function checkBugScenarios(): BugVerdict[] {
+  return scenariosIn('bugs').map(([name, scenario]) => ({
+    name,
+    title: scenario.document.name,
+    withBug: verdictOf(scenario),
+  }));
 }
