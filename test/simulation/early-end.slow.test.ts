@@ -207,10 +207,16 @@ describe("a run's verdict is the same as after a minute of waiting", () => {
       FAULTS[(i * 7 + Math.floor(i / FAULTS.length)) % FAULTS.length] ?? '',
     ];
     const seed = String(i);
-    return CONDITIONS.filter((condition) => {
-      const head = `expect: [${condition}]`;
-      return resultOf(head, lines, { seed }).ok !== resultOf(head, [...lines, 'wait: 1min'], { seed, ...UNSETTLED }).ok;
-    }).map((condition) => `seed ${seed}: ${lines.join(', ')}: ${condition}`);
+
+    // A run that doesn't settle is the same whatever it expects, so one answers for every condition.
+    const waited = resultOf(`expect: [${CONDITIONS.join(', ')}]`, [...lines, 'wait: 1min'], { seed, ...UNSETTLED });
+    const missed = waited.expectations.filter(({ ok }) => !ok).map(({ text }) => text);
+    const passesAfterWaiting = (condition: string): boolean =>
+      waited.unexpected.length === 0 && missed.every((text) => text !== condition && CONDITIONS.includes(text));
+
+    return CONDITIONS.filter(
+      (condition) => resultOf(`expect: [${condition}]`, lines, { seed }).ok !== passesAfterWaiting(condition),
+    ).map((condition) => `seed ${seed}: ${lines.join(', ')}: ${condition}`);
   };
 
   test('for a few pairs of faults', () => expect([0, 4, 12, 16].flatMap(disagreements)).toEqual([]));
