@@ -11,7 +11,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { runNode, startNode } from '../support/node-process.ts';
-import { sampleWhere } from '../support/sample.ts';
+import { IS_FULL_RUN, sampleWhere } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 const folder = newFolder();
@@ -24,6 +24,8 @@ beforeAll(() => {
     at('expecting.yaml'),
     'name: Endless\nseed: 1\nmode: coarse\nuntil: 900h\nexpect: [violates: I-LOSS]\n',
   );
+
+  writeFileSync(at('small.yaml'), 'name: Small\nensemble: { servers: 1 }\nclients: [alice]\n');
 
   writeFileSync(
     at('loop.mjs'),
@@ -38,12 +40,15 @@ beforeAll(() => {
 
 const ENDLESS = at('endless.yaml');
 
+/** The default hunt takes many seconds to stop, so CI hunts a small ensemble. */
+const HUNTED = IS_FULL_RUN ? [] : [at('small.yaml'), '--strategy', 'episodes'];
+
 /** Commands that would run for hours. Those that read stdin wait for input that never comes. */
 const LONG: Readonly<Record<string, readonly string[]>> = {
   run: ['run', ENDLESS, '--json'],
   'run from stdin': ['run', '-'],
   replay: ['replay', at('expecting.yaml')],
-  hunt: ['hunt', '--budget', '10h', '--jobs', '2'],
+  hunt: ['hunt', ...HUNTED, '--budget', '10h', '--jobs', '2'],
   shrink: ['shrink', at('expecting.yaml')],
   explain: ['explain', ENDLESS, '--bug', 'take-when-read'],
   'explain --against': ['explain', ENDLESS, '--against', '.'],
