@@ -7,7 +7,7 @@ import { brokenCondition, describePurge } from '../spec/firing.ts';
 import { RULES } from '../spec/step.ts';
 import { contrastLines } from '../text/decisive-step.ts';
 import { shortTimeText } from '../text/time.ts';
-import { escapeMarkdown } from './report/markdown.ts';
+import { escapeMarkdown, markdownCodeBlock } from './report/markdown.ts';
 import type { Explanation, ExplanationStep } from './steps/explanation.ts';
 
 function stepParagraphs(step: ExplanationStep): string[] {
@@ -78,17 +78,30 @@ export function replaysText({ replays }: Explanation, isDetailed: boolean, width
 }
 
 export function explanationMarkdown({ headline, invariant, blame, steps }: Explanation): string[] {
-  const items = steps.flatMap((step) => [
-    `${step.number}. **${escapeMarkdown(step.title)}** (${shortTimeText(step.at)})`,
-    ...stepParagraphs(step).flatMap((detail) => ['', `   ${escapeMarkdown(detail)}`]),
-    '',
-  ]);
   return [
     `## ${headline}`,
     '',
     `**Broken rule ${invariant.id}**: ${escapeMarkdown(invariant.statement)}`,
     '',
     ...(blame === '' ? [] : [escapeMarkdown(blame), '']),
-    ...items,
+    ...steps.flatMap(stepMarkdown),
+  ];
+}
+
+function stepMarkdown(step: ExplanationStep): string[] {
+  const { number, title, at, text, code } = step;
+  const prose = code === undefined ? text : text.slice(0, -code.length);
+  const blocks = [
+    ...stepParagraphs({ ...step, text: prose }).map((paragraph) => [escapeMarkdown(paragraph)]),
+    ...(code === undefined ? [] : [markdownCodeBlock('js', code)]),
+  ];
+
+  // A block belongs to the item only if it's indented as far as the item's text.
+  const marker = `${number}. `;
+  const indent = ' '.repeat(marker.length);
+  return [
+    `${marker}**${escapeMarkdown(title)}** (${shortTimeText(at)})`,
+    ...blocks.flatMap((lines) => ['', ...lines.map((line) => indent + line)]),
+    '',
   ];
 }

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { explanationMarkdown } from '../../src/explain/explanation-text.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { runProgram } from '../programs/run-program.ts';
 
@@ -226,5 +227,84 @@ test('a late write is shown with the write that it overwrote, and the fields tha
   expect(writes.map(({ title }) => title.split(':')[0])).toEqual(['rival', 'late']);
   expect(JSON.stringify(writes[1])).toContain(
     JSON.stringify('It changes owner from "b" to "a" and extra from nothing to [1].').slice(1, -1),
+  );
+});
+
+/** The backup takes over when its call fails. The primary's write may then arrive late. */
+const TAKEOVER = `export async function primary(zk) {
+  zk.onCall(() => true);
+  await zk.create('/owner', 'primary');
+  await zk.sleep(2000 - zk.now);
+  await zk.get('/owner');
+  zk.report({ sending: true });
+  await zk.set('/owner', 'primary');
+}
+export async function backup(zk) {
+  await zk.sleep(2500 - zk.now);
+  await zk.call('primary', 'ping', 200).catch(() => zk.set('/owner', 'backup'));
+  zk.report({ role: 'active' });
+  await zk.sleep(2000);
+  const { text } = await zk.get('/owner');
+  zk.assert(text === 'backup', \`\${text} owns it\`);
+}`;
+const PRIMARY_SET = { type: 'OP', client: 'primary', op: 'set' };
+const CUT = { cut: 'primary <> backup' };
+
+test.for([
+  ['will hold', 3, [{ hold: PRIMARY_SET }, CUT, { wait: '3s' }, { release: PRIMARY_SET }]],
+  ['will hold', 5, [{ hold: PRIMARY_SET, for: '3s' }, { pause: 'backup', for: '1ms' }, CUT]],
+  ['will delay', 3, [CUT, { delay: { ...PRIMARY_SET, by: '1500ms' } }]],
+  [
+    'is held',
+    3,
+    [
+      { until: 'primary reports sending true' },
+      { until: 'OP from primary to all in flight' },
+      { hold: { ...PRIMARY_SET, inFlight: true } },
+      CUT,
+      { wait: '1500ms' },
+      { release: PRIMARY_SET },
+    ],
+  ],
+] as const)(
+  'a late write is shown with its hold, the cut, and the takeover: %s, %i servers',
+  ([hold, servers, faults]) => {
+    const steps = stepsOf(TAKEOVER, { ensemble: { servers }, script: [{ wait: '1s' }, ...faults, { wait: '5s' }] });
+    const titles = steps.map(({ title }) => title).join('\n');
+
+    expect(titles).toContain(hold);
+    expect(titles).toMatch(/is cut\n[^]*TIMEOUT.*\nbackup: set .*\nbackup reports role active.*\nprimary: set /);
+
+    const late = steps.find(({ title }) => title.startsWith('primary: set'))!;
+    const [, receivedAt] = /but the network held it back, and s\d only received it at ([\d.]+) s/.exec(late.text)!;
+    expect(Number(receivedAt)).toBeCloseTo(late.at / 1e6, 1);
+  },
+);
+
+test.for([
+  ['a held reply', { type: 'REPLY', by: '1s' }, 'but the network held its reply back.'],
+  ['a slight delay', { type: 'OP', by: '1ms' }, 'The call was made at 2.000 s. '],
+] as const)('a slow call blames the network only if it was held for long: %s', ([, delay, sentence]) => {
+  const source = `export async function app(zk) {
+    await zk.sleep(2000 - zk.now);
+    await zk.delete('/gone');
+  }`;
+  const script = [
+    { wait: '1s' },
+    { delay: { ...delay, client: 'app' } },
+    ...(delay.type === 'OP' ? [{ stall: { server: 'leader', thread: 'PrepRequestProcessor', for: '2s' } }] : []),
+    { wait: '3s' },
+  ];
+
+  expect(stepsOf(source, { script }).map(({ text }) => `${text} `)).toContainEqual(expect.stringContaining(sentence));
+});
+
+test('Markdown quotes the line that failed as a block of code', () => {
+  const line = 'zk.assert(1 * 2 === 3, `${zk.name} has *no* luck`);';
+  const { run, result } = runProgram(`export function app(zk) {\n  ${line}\n}`);
+  const explanation = runToCompletion(explainViolation(run.scenario, {}, earliestViolation(result)!));
+
+  expect(explanationMarkdown(explanation).join('\n')).toContain(
+    ['   Line 2 of app.ts:', '', '   ```js', `   ${line}`, '   ```'].join('\n'),
   );
 });

@@ -4,13 +4,13 @@
  */
 
 import { joinWithAnd } from '../../base/english.ts';
-import { truncateText } from '../../base/text.ts';
+import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { answerSteps } from './answer-steps.ts';
-import { DOUBTFUL_ERRORS, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
+import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
@@ -199,15 +199,26 @@ function followRace(
       ended.event > read.event &&
       ended.event < write.proposal.event,
   );
+  const held = delays.filter(({ call }) => findHold(call) !== undefined);
   const expiries = expirySteps(evidence).filter(({ event, paths = [] }) => event < end && paths.length > 0);
 
   return [
     ...dataSteps(evidence, check, () => true),
-    ...[...delays.slice(-2), ...provocations.slice(-1)].map(({ fault }) => faultStep(evidence, fault)),
+    ...[...held, ...delays.slice(-2), ...provocations.slice(-1)].map(({ fault }) => faultStep(evidence, fault)),
+    ...provocations.slice(-1).map(({ call }) => programCallStep(evidence, call, STEP_WEIGHTS.related)),
+    ...(rival === null ? [] : takeoverSteps(evidence, rival, read.event, end)),
     ...expiries.slice(-1).flatMap((expiry) => [expiry, ...creationSteps(evidence, expiry)]),
     ...reportSteps(evidence, check),
     ...culpritSteps(evidence, true),
   ];
+}
+
+/** The role that a process took on between two events. */
+function takeoverSteps(evidence: ViolationEvidence, node: number, from: number, to: number): StepCandidate[] {
+  const report = notesOfType(evidence.history, 'program-reported').findLast(
+    (each) => each.node === node && each.event > from && each.event < to && latestRole([each]) !== undefined,
+  );
+  return report === undefined ? [] : [noteStep(evidence, report, report.note.place, STEP_WEIGHTS.related)];
 }
 
 /** The resets of what the check depended on, and the crashes that made their processes start over. */
@@ -321,14 +332,13 @@ function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCa
 
   const { place, client, node } = violation.operands;
   const files = ensemble.spec.clients.find(({ name }) => name === client)?.program?.files ?? {};
-  const code = place === null ? undefined : files[place.file]?.split('\n')[place.line - 1];
-  const sentences =
-    place === null || code === undefined
-      ? []
-      : [`Line ${place.line} of ${place.file}: ${truncateText(code.trim(), 160)}`];
-
   const callouts = (step.callouts ?? []).map((callout) => ({ ...callout, node }));
-  return { ...step, node, servers: [], callouts, sentences, place };
+  const placed = { ...step, node, servers: [], callouts, sentences: [], place };
+  const line = place === null ? undefined : files[place.file]?.split('\n')[place.line - 1];
+  if (place === null || line === undefined) return placed;
+
+  const code = escapeControlChars(truncateText(line.trim(), 160));
+  return { ...placed, sentences: [`Line ${place.line} of ${place.file}: ${code}`], code };
 }
 
 function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCandidate {

@@ -7,6 +7,7 @@ import { clientCallText, clientResultText } from '../../text/narration/client-ca
 import { atLine, describeCallOutcome, sourceLineText } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
+import type { RequestLife } from '../../view/record/requests.ts';
 import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import type { StepCandidate } from './candidate.ts';
 import { AT_ONCE_US, type Write } from './data-flow.ts';
@@ -30,7 +31,7 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
   const write = writeOf(call);
   const { event, at } = momentOf(evidence, call);
   const sentences = [
-    ...(at - sent.at >= SLOW_US ? [`The call was made at ${shortTimeText(sent.at)}.`] : []),
+    ...(at - sent.at >= SLOW_US ? [lateCallSentence(evidence, call)] : []),
     ...(call.kind === 'request' ? fateSentences(call.operation, call.error, write) : deliverySentences(evidence, call)),
     ...(call.kind === 'request' && end === null ? [unansweredSentence(call.operation, write)] : []),
     ...reactionSentences(evidence, call),
@@ -53,6 +54,26 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
     zxids,
     call: call.id,
   };
+}
+
+/** Returns how the network held the call's request or reply, unless that was too brief to make the call slow. */
+export function findHold(call: ProgramCall): RequestLife['hold'] {
+  if (call.kind === 'peer' || call.request.hold === undefined) return undefined;
+
+  const { hold, received } = call.request;
+  const arrivedAt = (hold.isReply ? call.end : received)?.at ?? Infinity;
+  return arrivedAt - hold.at >= SLOW_US ? hold : undefined;
+}
+
+function lateCallSentence({ names }: ViolationEvidence, call: ProgramCall): string {
+  const made = `The call was made at ${shortTimeText(call.sent.at)}`;
+  const hold = findHold(call);
+  if (hold === undefined) return `${made}.`;
+  if (hold.isReply) return `${made}, but the network held its reply back.`;
+
+  const received = call.kind === 'request' ? call.request.received : undefined;
+  const arrival = received && `, and ${names.node(received.node)} only received it at ${shortTimeText(received.at)}`;
+  return `${made}, but the network held it back${arrival ?? ''}.`;
 }
 
 /**

@@ -34,6 +34,7 @@ type OptionalField =
   | 'mistake'
   | 'studentCode'
   | 'place'
+  | 'code'
   | 'until';
 
 export interface StepCandidate

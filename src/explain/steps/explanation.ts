@@ -54,6 +54,8 @@ export interface ExplanationStep {
   readonly studentCode?: string;
   /** The line of a client's program that the step is about. */
   readonly place: SourceLine | null;
+  /** That line's code, if `text` ends with it. */
+  readonly code?: string;
   /** The lines of the script that injected the step's faults, or made its request. */
   readonly scriptLines: readonly number[];
 }

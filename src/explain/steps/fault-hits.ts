@@ -3,11 +3,19 @@
 import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { faultActionAt, findRuleOnset } from '../../view/record/fault-spans.ts';
-import { DOUBTFUL_ERRORS, programCallStep, requestText, SLOW_US, withPlace, withSentences } from './call-steps.ts';
+import {
+  DOUBTFUL_ERRORS,
+  findHold,
+  programCallStep,
+  requestText,
+  SLOW_US,
+  withPlace,
+  withSentences,
+} from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
 import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
-import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote } from './history.ts';
 import {
@@ -40,23 +48,12 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
     .slice(-FAULTS_MAX)
     .map((fault) => withExpiredClient(evidence, fault));
 
-  const isClient = (node: number): boolean => evidence.ensemble.clients.some((client) => client.node === node);
-
   const disturbed = listProgramCalls(evidence)
     .filter((call) => isDisturbed(call, evidence.violation.at))
-    .flatMap((call) => {
-      const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
-      const isParty = (node: number): boolean =>
-        node === call.node || (call.kind === 'peer' && node >= 0 && evidence.names.node(node) === call.peer);
-      const rule = findDroppingRule(evidence, call);
-      const isSuspect = ({ nodes, events }: FaultDescription): boolean =>
-        rule === undefined ? nodes.some(isParty) || !nodes.some(isClient) : events.includes(rule);
-      const fault = earlier.findLast(isSuspect);
-      return fault === undefined ? [] : { call, fault };
-    });
+    .flatMap((call) => listSuspects(evidence, call, faults).map((fault) => ({ call, fault })));
 
   const interrupted = faults
-    .filter(({ role, nodes }) => role === 'fault' && nodes.every(isClient))
+    .filter(({ role, nodes }) => role === 'fault' && nodes.every((node) => isClient(evidence, node)))
     .filter(({ event }) => !isMessageRule(evidence, event))
     .flatMap((fault) =>
       fault.nodes.flatMap((node) => callsUpTo(evidence, node, fault.event).slice(-1)).map((call) => ({ call, fault })),
@@ -65,6 +62,35 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
   return [...disturbed, ...interrupted]
     .filter(({ fault }) => !isCleared(evidence, fault))
     .sort((a, b) => a.call.sent.event - b.call.sent.event);
+}
+
+/** Returns the fault that held the call up, and unless that explains it, the latest one that could have hit it. */
+function listSuspects(
+  evidence: ViolationEvidence,
+  call: ProgramCall,
+  faults: readonly FaultDescription[],
+): FaultDescription[] {
+  const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
+  const holder = findHoldingFault(evidence, call, earlier);
+  if (holder !== undefined && call.error === null) return [holder];
+
+  const rule = findDroppingRule(evidence, call);
+  const isParty = (node: number): boolean =>
+    node === call.node || (call.kind === 'peer' && node >= 0 && evidence.names.node(node) === call.peer);
+  const isSuspect = ({ nodes, events, role }: FaultDescription): boolean => {
+    if (rule !== undefined) return events.includes(rule);
+    if (nodes.some(isParty)) return true;
+
+    // A fault on ZooKeeper's packets can delay a program's answer, but it can't keep a call from that program.
+    const isUndelivered = call.kind === 'peer' && !call.isReceived;
+    return !nodes.some((node) => isClient(evidence, node)) && !(isUndelivered && role === 'timing');
+  };
+
+  return unique([holder, earlier.findLast(isSuspect)]).filter((fault) => fault !== undefined);
+}
+
+function isClient({ ensemble }: ViolationEvidence, node: number): boolean {
+  return ensemble.clients.some((client) => client.node === node);
 }
 
 /** A forced expiry happens on the leader, but it's the client that it hits. */
@@ -87,6 +113,19 @@ function findDroppingRule({ history }: ViolationEvidence, call: ProgramCall): nu
     call.request.drop ??
     history.requests.dropped.find(({ reply }) => reply !== undefined && reply.event === call.reply?.event)?.drop;
   return drop && findRuleOnset(history.faultSnapshots, drop.rule);
+}
+
+/** Returns the fault that held or delayed the call's request or reply. */
+function findHoldingFault(
+  { history }: ViolationEvidence,
+  call: ProgramCall,
+  faults: readonly FaultDescription[],
+): FaultDescription | undefined {
+  const hold = findHold(call);
+  if (hold === undefined) return undefined;
+
+  const onset = hold.rule === null ? hold.event : findRuleOnset(history.faultSnapshots, hold.rule);
+  return faults.find(({ events }) => onset !== undefined && events.includes(onset));
 }
 
 /** A rule only waits for its message, so it interrupts nothing when it's set. */

@@ -178,7 +178,7 @@ function candidateToStep(
 
   const title = escapeControlChars(capitalizeSentence(candidate.title, evidence));
   const text = escapeControlChars(candidate.sentences.join(' '));
-  const { place = null, actionEvents = [], mistake, studentCode, until = event } = candidate;
+  const { place = null, actionEvents = [], mistake, studentCode, code, until = event } = candidate;
   const scriptLines = unique(actionEvents.flatMap((each) => evidence.scriptLines.get(each) ?? []));
   const step = {
     number,
@@ -202,6 +202,7 @@ function candidateToStep(
     ...step,
     ...(mistake !== undefined && { mistake }),
     ...(studentCode !== undefined && { studentCode }),
+    ...(code !== undefined && { code }),
     ...(until > event && { until }),
   };
 }

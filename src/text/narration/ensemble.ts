@@ -23,7 +23,7 @@ import { operationText, describeResult } from './operations.ts';
 import { type NarrationTable } from './zab.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
-  const parts = [match.packet ?? 'packet'];
+  const parts = [match.packet === 'OP' ? 'request' : (match.packet ?? 'packet')];
   if (match.zxid !== undefined) parts.push(w.zxid(match.zxid));
   if (match.from !== undefined) parts.push(`from ${w.node(match.from)}`);
   if (match.to !== undefined) parts.push(`to ${w.node(match.to)}`);
@@ -47,7 +47,7 @@ export function describeMessageRule(rule: Extract<Action, { type: 'message-rule'
   const { action, match } = rule;
   const which = isForEveryPacket(rule) ? 'every' : 'the next';
   const packet = describeMessageMatch(match, w);
-  if (action !== 'reset') return `${action} ${which} ${packet.replace(/^OP\b/, 'request')}${describeRuleAmounts(rule)}`;
+  if (action !== 'reset') return `${action} ${which} ${packet}${describeRuleAmounts(rule)}`;
 
   const lost = packet.replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
   return `lose ${which} ${lost} and reset its connection${describeRuleAmounts(rule)}`;

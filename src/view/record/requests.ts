@@ -10,7 +10,8 @@ import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt } from '../../ensemble/views.ts';
-import type { EventRecord } from '../../kernel/world.ts';
+import { listBlockedPackets } from '../../kernel/network-note.ts';
+import type { EventRecord, World } from '../../kernel/world.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
 import { isServerPacket } from '../../zookeeper/client/read-thread.ts';
@@ -38,6 +39,10 @@ export interface RequestLife {
   /** Undefined for a workload's request. */
   readonly origin: CallOrigin | undefined;
   sent?: Noted<'client-sent' | 'workload-sent'>;
+  /** Set if a fault held or delayed the request or its reply. `rule` is null if the packet was already in flight. */
+  hold?: Stage & { readonly rule: number | null; readonly isReply: boolean };
+  /** When its server read it. */
+  received?: Stage;
   /** The last thread of a server that took it, or that sent its reply. */
   lastSeen?: Stage & { readonly thread: number; readonly isAnswered: boolean };
   /** Set if the leader put a sync aside until it had committed `zxid`. */
@@ -100,6 +105,7 @@ export function recordRequests(requests: RequestRecord, ensemble: Ensemble): voi
   recordInput(requests, ensemble);
   for (const note of notesOf(record)) recordNote(requests, stageOf(record), note);
   recordSend(requests, record);
+  recordHolds(requests, ensemble.world);
 }
 
 function recordNote(requests: RequestRecord, stage: Stage, note: EventNote): void {
@@ -143,6 +149,7 @@ function recordInput(requests: RequestRecord, ensemble: Ensemble): void {
   const request = record.input === null ? undefined : findRequestIn(requests, record.input);
   if (request === undefined) return;
 
+  request.received ??= stageOf(record);
   request.lastSeen = { ...stageOf(record), thread: record.thread, isAnswered: false };
   if (request.invoked.note.operation.op !== 'sync') return;
 
@@ -188,6 +195,19 @@ function recordDrop({ dropped }: RequestRecord, request: RequestLife, record: Ev
 
   request.drop = { ...stageOf(record), rule };
   dropped.push(request);
+}
+
+function recordHolds({ byLink }: RequestRecord, world: World): void {
+  for (const note of notesOf(world.record)) {
+    if (note.type !== 'packet-caught') continue;
+
+    for (const { packet } of listBlockedPackets(world, note)) {
+      const isRequest = isClientPacket(packet) && packet.type === 'OP';
+      const isReply = isServerPacket(packet) && packet.type === 'REPLY';
+      const request = isRequest || isReply ? byLink.get(`${note.link} ${packet.xid}`) : undefined;
+      if (request !== undefined) request.hold ??= { ...stageOf(world.record), rule: note.rule, isReply };
+    }
+  }
 }
 
 function isServerRequest(value: unknown): value is OpaqueRequest {
