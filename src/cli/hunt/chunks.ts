@@ -62,6 +62,8 @@ export async function runCanary({ options, code, runner }: HuntContext, terminal
 const FAILED_CHUNKS_MAX = 8;
 /** Interval between saves in milliseconds, which limits the work lost when the process is killed. */
 const SAVE_INTERVAL_MS = 20_000;
+/** Most chunks finish within this time, and then leave no gaps between the hunt's seeds. */
+const FINISHING_MS = 2000;
 
 export interface HuntContext {
   readonly hunt: Hunt;
@@ -77,10 +79,8 @@ export interface HuntContext {
  * Runs chunks on all workers until the seeds or the time budget are used up, the hunt has found its counterexample, or
  * Ctrl-C is pressed. Returns true for Ctrl-C.
  */
-export async function runChunks(
-  { hunt, options, code, runner, otherCheckout, save }: HuntContext,
-  terminal: Terminal,
-): Promise<boolean> {
+export async function runChunks(context: HuntContext, terminal: Terminal): Promise<boolean> {
+  const { hunt, options, code, runner, otherCheckout, save } = context;
   const start = performance.now();
   const before = hunt.wallMs;
   const wallMs = (): number => before + performance.now() - start;
@@ -139,7 +139,7 @@ export async function runChunks(
   progress.clear();
   // Waits for running chunks, because no other process runs their seeds.
   const unfinished = [...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : []));
-  if (!runner.stay) await finishChunks(unfinished, save, terminal);
+  if (!runner.stay) await finishChunks(unfinished, context, terminal);
   hunt.wallMs = wallMs();
 
   // Their turn won't come, but they're still reported and minimized.
@@ -148,9 +148,16 @@ export async function runChunks(
   return isInterrupted;
 }
 
-/** A chunk can take seconds, so Ctrl-C gets an answer, and the progress is saved in case a second one follows. */
-async function finishChunks(running: readonly Promise<void>[], save: () => void, terminal: Terminal): Promise<void> {
+/** A seed can take seconds, so Ctrl-C gets an answer, and the progress is saved in case a second one follows. */
+async function finishChunks(
+  running: readonly Promise<void>[],
+  { runner, save }: HuntContext,
+  terminal: Terminal,
+): Promise<void> {
   const finished = Promise.all(running);
+
+  // This also stops the chunks that nobody waits for, whose threads are needed for minimizing.
+  void Promise.race([finished, pause(FINISHING_MS, null, { ref: false })]).then(runner.threads?.stopChunks, () => {});
 
   while ((await Promise.race([finished, pause(INTERRUPT_POLL_MS, null, { ref: false })])) === null) {
     if (!(await terminal.breathe())) continue;

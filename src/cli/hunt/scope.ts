@@ -5,6 +5,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { canRunAsRealServer } from '../../real-server/release.ts';
 import { describeMissingEffect } from '../../search/effect/effect-text.ts';
+import { SEEDS_PER_CHUNK } from '../../search/hunt/hunt-state.ts';
 import { couldWalksHelp, suggestOtherSizes } from '../../search/hunt/miss-advice.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
@@ -46,7 +47,8 @@ function changeText(id: string): string {
 }
 
 /** Names the next seeds, because the same command would run the same ones again. */
-export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntRequest): string[] {
+export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
+  const { out, merge, resume } = request;
   const { runs, found, seeds } = json;
   const others = [...(out === undefined ? [] : [unusedOutFlag()]), ...(resume === true ? strategyFlags(json) : [])];
   const flagsAfter = (last: number): string =>
@@ -67,8 +69,18 @@ export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntReques
 
   const { first, last } = unrequested;
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
-  const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
-  return [`Ran ${ran}. To continue with new ones, add ${flagsAfter(last)}.`];
+  if (runs === last - first + 1) return [`Ran ${range}. To continue with new ones, add ${flagsAfter(last)}.`];
+
+  return [
+    `Ran ${formatCount(runs)} of the ${range}. To continue, add ${flagsAfter(findSeedBeforeGap(json, request))}.`,
+  ];
+}
+
+/** Returns the last seed before the first one that didn't run. A shard leaves whole chunks to the others. */
+function findSeedBeforeGap({ chunks }: HuntJson, { shard }: HuntRequest): number {
+  const isLeftToOthers = (last: number): boolean => shard !== undefined && last % SEEDS_PER_CHUNK === 0;
+  const ends = chunks.map(({ last }) => last);
+  return ends.find((last, i) => chunks[i + 1]?.first !== last + 1 && !isLeftToOthers(last)) ?? Math.max(...ends);
 }
 
 /** Suggests another size and walks if a hunt missed its chosen bugs. */

@@ -8,6 +8,8 @@ import { NODE_CHUNK_HOST } from './watchdog.ts';
 export interface HuntTask extends ChunkTask {
   /** Text of a scenario that contains this code; null if none is needed. */
   readonly code: string | null;
+  /** Becomes 1 when the chunk should stop. It's shared memory, because a busy worker reads no messages. */
+  readonly isStopped?: Int32Array;
 }
 
 /** An error in a scenario's code is reported at its line of "scenario", because a task doesn't name its file. */
@@ -19,5 +21,8 @@ export function runHuntChunk(task: HuntTask): ChunkReport {
       throw task.code === null ? error : placeInScenario(error, task.code, 'scenario');
     }
   };
-  return runChunk(task, { ...NODE_CHUNK_HOST, supervise });
+
+  const { isStopped } = task;
+  const shouldStop = (): boolean => isStopped !== undefined && Atomics.load(isStopped, 0) === 1;
+  return runChunk(task, { ...NODE_CHUNK_HOST, supervise, shouldStop });
 }

@@ -76,6 +76,11 @@ export function openWorkerPool<Task, Report extends object>(
   return openThreadPool(jobs, start);
 }
 
+/** Returns one number that all threads see. */
+export function makeSharedCell(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+}
+
 function openThread<Report>(worker: Worker): Thread<Report> {
   const thread: Thread<Report> = { worker, onAnswer: () => {} };
   worker.on('message', (report: Report) => thread.onAnswer(report));

@@ -11,6 +11,7 @@ import {
   type RefinementProgress,
 } from '../../search/hunt/refine.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
+import { makeSharedCell } from './pool.ts';
 import { makeWatchdog, runWithWatchdog } from './watchdog.ts';
 
 export interface RefineOrder {
@@ -25,8 +26,13 @@ export interface RefineOrder {
 type SharedRefinement = Readonly<Record<'isStopped' | 'allRuns' | 'isExtending' | 'runs' | 'deviations', Int32Array>>;
 
 export function makeSharedRefinement(): SharedRefinement {
-  const cell = (): Int32Array => new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  return { isStopped: cell(), allRuns: cell(), isExtending: cell(), runs: cell(), deviations: cell() };
+  return {
+    isStopped: makeSharedCell(),
+    allRuns: makeSharedCell(),
+    isExtending: makeSharedCell(),
+    runs: makeSharedCell(),
+    deviations: makeSharedCell(),
+  };
 }
 
 /** Returns the progress of the task that reported last. */

@@ -29,7 +29,12 @@ import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
 import { playScript, scriptHuntProperties, shareStartingPoint, type StartingPoint } from './starting-point.ts';
 import { hasWalks, walkApplication } from './walk/batch.ts';
 
-export function makeScriptSeedRunner(text: string, settings: HuntSettings, recorder = makeRunRecorder()): SeedRunner {
+export function makeScriptSeedRunner(
+  text: string,
+  settings: HuntSettings,
+  recorder = makeRunRecorder(),
+  shouldStop = (): boolean => false,
+): SeedRunner {
   const { properties, skipsExtraRuns = false, skipsCuts = false } = settings;
   const strategy = strategyForScript(settings.strategy);
   const scenario = parseScenario(text, 'scenario');
@@ -61,7 +66,7 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
 
     if (result.violation === null && !skipsExtraRuns && hasWalks(scenario, seed, usual.events)) {
       const batch = finish(
-        walkApplication(playScript(scenario, options), seed, { properties, runEvents: usual.events }),
+        walkApplication(playScript(scenario, options), seed, { properties, runEvents: usual.events, shouldStop }),
       );
       result = withExtraRuns(result, ADDED_WALKS, batch.programs, batch.failed);
       addTally(batch.faults, result.faults);

@@ -44,7 +44,7 @@ export class HangError extends Error {}
 export interface ChunkReport {
   readonly settings: HuntSettings;
   readonly first: number;
-  /** Last seed that was run. A chunk stops at its first counterexample or hang. */
+  /** Last seed that was run. A chunk stops at its first counterexample or hang, or when its host says so. */
   readonly last: number;
   readonly wallMs: number;
   readonly totals: HuntTotals;
@@ -60,12 +60,14 @@ export interface ChunkHost {
   readonly now: () => number;
   /** Calls `run`, and throws a HangError if it hangs. `expectedMs` announces long work. */
   readonly supervise: <T>(run: () => T, seed: number, expectedMs?: number) => T;
+  /** Asked between seeds and walks. The first seed always finishes, and a later one that's cut short doesn't count. */
+  readonly shouldStop?: () => boolean;
   readonly onRun?: (ran: FinishedRun, effects: readonly BugEffect[]) => void;
 }
 
 export function runChunk(
   { settings, first, last, wantsHashes = false }: ChunkTask,
-  { now, supervise, onRun }: ChunkHost,
+  { now, supervise, shouldStop = () => false, onRun }: ChunkHost,
 ): ChunkReport {
   const start = now();
   const isLong = (seed: number): boolean => settings.script !== undefined || listWalkKinds(settings, seed).length > 0;
@@ -75,18 +77,23 @@ export function runChunk(
   const attempt = (run: () => FinishedRun, seed: number): FinishedRun | AbortedRun =>
     runCatchingCrash(seed, () => supervise(run, seed, isLong(seed) ? longMs : undefined));
   const { recorder, count } = makeEffectCounter(settings, wantsHashes, (run, seed) => 'result' in attempt(run, seed));
-  const runSeed = makeSeedRunner(settings, recorder);
 
   const hashes: string[] = [];
   const totals = makeHuntTotals();
   const aborted: AbortedRun[] = [];
   let done = first - 1;
   let find: Counterexample | null = null;
+  let isStopped = false;
+  const checkStop = (): boolean => (isStopped ||= done >= first && shouldStop());
+  const runSeed = makeSeedRunner(settings, recorder, checkStop);
 
   // A hang takes seconds to detect, so the caller gets to check its budget after each one.
-  while (done < last && find === null && aborted.at(-1)?.kind !== 'hang') {
-    const seed = ++done;
+  while (done < last && find === null && aborted.at(-1)?.kind !== 'hang' && !checkStop()) {
+    const seed = done + 1;
     const ran = attempt(() => runSeed(seed), seed);
+    if (isStopped) break;
+
+    done = seed;
     hashes.push('kind' in ran ? ran.kind : runHashText(recorder.record.hash));
     if ('kind' in ran) {
       totals.runs += 1;

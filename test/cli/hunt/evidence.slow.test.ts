@@ -4,6 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
+import { nextSeedLines } from '../../../src/cli/hunt/scope.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { sampleOf } from '../../support/sample.ts';
@@ -93,6 +94,54 @@ test('a hunt without --seeds says which seeds it ran and how to continue', async
     `Ran seeds 1..${runs}. To continue with new ones, add \`--seeds ${runs + 1}..${runs + 1000}\`.`,
   );
   expect(await report(folder, () => ({ seeds: { first: 1, last: runs } }))).not.toContain('To continue');
+});
+
+test.for([
+  [
+    'a chunk that stopped early',
+    [
+      [1, 3],
+      [17, 32],
+    ],
+    undefined,
+    4,
+  ],
+  [
+    'a chunk that never reported',
+    [
+      [1, 16],
+      [33, 48],
+    ],
+    undefined,
+    17,
+  ],
+  [
+    "a shard's chunks",
+    [
+      [1, 16],
+      [33, 48],
+    ],
+    '1/2',
+    49,
+  ],
+  [
+    "a shard's chunk that stopped early",
+    [
+      [1, 16],
+      [33, 35],
+      [65, 70],
+    ],
+    '1/2',
+    36,
+  ],
+] as const)('the advice to continue skips no seed after %s', ([, ranges, shard, next]) => {
+  const chunks = ranges.map(([first, last]) => ({ first, last }));
+  const runs = chunks.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const json = { runs, chunks, found: [], seeds: null, mutations: [] } as unknown as HuntJson;
+
+  expect(nextSeedLines(json, shard === undefined ? {} : { shard })).toEqual([
+    expect.stringContaining(`To continue, add \`--seeds ${next}..${next + 999}\``),
+  ]);
 });
 
 test("a release's count leaves out exactly the bugs that its list marks as not expected in production", async () => {

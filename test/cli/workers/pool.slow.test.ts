@@ -1,12 +1,18 @@
 // Worker threads of the built command. The setup of the tests has built it.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import type { HuntTask } from '../../../src/cli/workers/hunt-chunk.ts';
-import { openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.ts';
+import { makeSharedCell, openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.ts';
 import { NODE_CHUNK_HOST } from '../../../src/cli/workers/watchdog.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
+import { SEEDS_PER_CHUNK } from '../../../src/search/hunt/hunt-state.ts';
+import { scenarioWith } from '../../programs/run-program.ts';
+import { newFolder } from '../../support/folder.ts';
+import { runNode } from '../../support/node-process.ts';
 
 const script = pathToFileURL('dist/cli/hunt-worker.js');
 const settings = {
@@ -49,4 +55,25 @@ test('the pool gives up on a chunk that crashes every worker', async () => {
   const pool = openWorkerPool(2, () => new Worker(DYING, { eval: true, workerData: [] }), work);
   await expect(pool.run({ settings, first: 1, last: 1, code: null })).rejects.toThrow('exited with code 1');
   await pool.close();
+});
+
+test('a chunk in a thread stops when the command says so', async () => {
+  const isStopped = makeSharedCell();
+  const pool = openWorkerPool(2, () => new Worker(script, { workerData: [] }), work);
+  const running = pool.run({ settings: { ...settings, mutations: [] }, first: 1, last: 50, code: null, isStopped });
+  Atomics.store(isStopped, 0, 1);
+
+  expect(await running).toMatchObject({ first: 1, last: 1 });
+  await pool.close();
+});
+
+test("a hunt's budget ends a chunk that would take many times as long", { tags: ['full'] }, () => {
+  // Each seed takes a fraction of a second, so a whole chunk would far outlast the budget.
+  const source =
+    'export async function app(zk) { for (;;) await zk.sleep(20).then(() => zk.set("/", "")).catch(() => {}); }';
+  const file = join(newFolder(), 'busy.yaml');
+  writeFileSync(file, scenarioWith(source));
+
+  const { stdout } = runNode(['src/cli/zablab.mjs', 'hunt', file, '--budget', '1ms', '--jobs', '1', '--json']);
+  expect(JSON.parse(stdout).runs).toBeLessThan(SEEDS_PER_CHUNK);
 });

@@ -8,6 +8,7 @@ import { continueAtRandom } from '../../../src/search/from-script/random-continu
 import { playScript } from '../../../src/search/from-script/starting-point.ts';
 import { hasWalks, walkApplication } from '../../../src/search/from-script/walk/batch.ts';
 import { makeSeedRunner, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { runChunk } from '../../../src/search/hunt/chunk.ts';
 import { startFaultSearch } from '../../../src/search/hunt/fault-search.ts';
 import { describeFindings, mergeFindings } from '../../../src/search/hunt/program-findings.ts';
 import { runText, scenarioWith } from '../../programs/run-program.ts';
@@ -53,6 +54,16 @@ test('a walk holds a write until a provoked write has overtaken it, and its seed
   expect(find?.repro).toMatch(/hold: .*reporter[^]*cut: .*monitor <> reporter[^]*release: [^]*recover: all/);
   expect(runSeed(16).find).toEqual(find);
   expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(16).find).toBeNull();
+});
+
+test('a chunk that has to stop finishes its first seed, and counts no seed whose walks were cut short', () => {
+  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 15, last: 17 };
+  const stopAfter = (answers: number) =>
+    runChunk(task, { now: () => 0, supervise: (run) => run(), shouldStop: () => answers-- <= 0 });
+
+  // The first question comes before seed 16, and the next ones during its walks.
+  expect(stopAfter(0)).toMatchObject({ last: 15, find: null, totals: { runs: 1 } });
+  expect(stopAfter(1)).toEqual(stopAfter(0));
 });
 
 test("the workbench's search walks too, and keeps only the faults that are needed", () => {

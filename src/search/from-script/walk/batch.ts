@@ -23,6 +23,8 @@ import { finishWalk, firstFork, makeMove, openWalk, type Walk, type WalkOptions 
 interface BatchOptions extends Pick<ContinuationOptions, 'properties'> {
   /** The number of events in the seed's random run. */
   readonly runEvents: number;
+  /** Asked after each walk. */
+  readonly shouldStop?: () => boolean;
 }
 
 export interface WalkBatch {
@@ -60,7 +62,7 @@ export function hasWalks({ document }: Scenario, seed: number, events: number): 
 export function* walkApplication(
   start: StartingPoint,
   seed: number,
-  { properties, runEvents }: BatchOptions,
+  { properties, runEvents, shouldStop }: BatchOptions,
 ): Generator<void, WalkBatch> {
   const eventsMax = Math.min(Math.max(BATCH_EVENTS.runs * runEvents, BATCH_EVENTS.min), BATCH_EVENTS.max);
   const batch: WalkBatch = { events: 0, faults: new Map(), programs: undefined, failed: null };
@@ -82,7 +84,7 @@ export function* walkApplication(
 
     const summary = isJudged ? summarizeRun(run, APPLICATION_STRATEGY) : null;
     if (summary !== null && summary.violation !== null) return { ...batch, failed: summary };
-    if (frontier.walks >= BATCH_MAX.walks || batch.events >= eventsMax) break;
+    if (frontier.walks >= BATCH_MAX.walks || batch.events >= eventsMax || shouldStop?.() === true) break;
     yield;
   }
 
