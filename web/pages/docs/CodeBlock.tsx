@@ -5,6 +5,7 @@ import { parser as yaml } from '@lezer/yaml';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { copyText } from '../../browser/clipboard.ts';
 import { DOCS_TEXT } from '../../text/docs.ts';
+import { listCommandScenarios } from './command-scenarios.ts';
 import { scenarioAddress } from './pages.ts';
 
 interface Props {
@@ -61,13 +62,9 @@ const isScenario = (code: string): boolean => /^name:/m.test(code) && !/\bdata: 
 const extractCommands = (session: string): string =>
   [...session.matchAll(/^\$ (.*)$/gm)].map(([, command]) => command).join('\n');
 
-/**
- * The built-in scenarios that a block's commands name, each with its address. A command's seed, release, and bugs
- * aren't carried over.
- */
+/** The built-in scenarios that a block's commands name, each with its address. */
 function builtInScenarios(code: string): [string, string][] {
-  const commands = code.matchAll(/^(?:\$ )?npx zablab \w+ ([\w-]+\/[\w./-]+)(?!.*--(?:seed|preset|mutate))(?= |$)/gm);
-  return [...new Set([...commands].map(([, name = '']) => name))].flatMap((name): [string, string][] => {
+  return listCommandScenarios(code).flatMap((name): [string, string][] => {
     const address = scenarioAddress(name);
     return address === null ? [] : [[name, address]];
   });
