@@ -13,6 +13,7 @@ interface ProcessTimes {
 export const MEASURES_CHILDREN = process.platform === 'linux';
 
 const TICKS_PER_SECOND = 100;
+const CALIBRATION_ROUNDS = 6;
 
 /** A process never becomes a descendant later, and reading every one after each test would cost more than many tests. */
 let unrelatedPids = new Set<number>();
@@ -39,6 +40,11 @@ export function cpuSeconds(): number {
  * look cheaper.
  */
 export function calibrationSeconds(): number {
+  // The first rounds mostly measure the compiler.
+  return Math.min(...Array.from({ length: CALIBRATION_ROUNDS }, timeFixedWork));
+}
+
+function timeFixedWork(): number {
   const start = ownSeconds();
 
   const nodes = new Map<string, { version: number; children: number[] }>();

@@ -43,5 +43,5 @@ afterAll(() => {
   // A daemon that an earlier file started takes its time with it when it detaches.
   file.meta.cpuSeconds = Math.max(0, cpuSeconds() - fileStart);
   // Each file calibrates, so that the calibration meets the same load as the tests.
-  if (SAVES_DURATIONS) file.meta.calibrationSeconds = Math.min(calibrationSeconds(), calibrationSeconds());
+  if (SAVES_DURATIONS) file.meta.calibrationSeconds = calibrationSeconds();
 });
