@@ -20,7 +20,7 @@ export interface ScenarioOptions<Name extends string = string> {
   readonly mode?: 'fine' | 'coarse';
   /** `simple` leaves out Linux's TCP for partitions and packet loss, the client's reconnect pause, a phase for each server's tick, the page cache's write-back, and a cost for each part of a multi. Default: realistic. */
   readonly timing?: 'simple' | 'realistic';
-  /** Time that I-LIVE allows for recovery after the last fault, and then for each reply. The default is derived from the configured timeouts. */
+  /** Time that I-LIVE allows for recovery after a `calm` or `recover` line, and then for each reply. The default is derived from the configured timeouts. */
   readonly liveWithin?: Duration;
   /** When the run ends. Default: once it has settled. */
   readonly until?: Duration;
@@ -113,6 +113,7 @@ export interface ScenarioClient<Name extends string = string> {
   readonly address?: string;
   /** Tries its servers in random order, as the Java client does. Default: true, unless it has `servers`. */
   readonly shuffle?: boolean;
+  /** Longest random pause before reconnecting. The default is 1s. */
   readonly connectDelay?: Duration;
   /** Accepts a read-only server while looking for a writable one. */
   readonly canBeReadOnly?: boolean;
@@ -156,7 +157,9 @@ export interface NetworkSettings {
   readonly latency?: string;
   /** Share of packets that are lost. TCP retransmits them. */
   readonly loss?: string;
+  /** When TCP detects a silent peer on an idle connection. The default is never. */
   readonly keepalive?: Duration;
+  /** TCP's first retransmission timeout. The default is 200ms. */
   readonly retransmit?: Duration;
   /** One-way delay for each pair of sites, such as { east - west: 30ms }. */
   readonly between?: Readonly<Record<string, string>>;
