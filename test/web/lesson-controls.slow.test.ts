@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { figureAt, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { fitReplies } from '../../web/pages/learn/clients/fit-replies.ts';
+import { layOutClients, leastHeight } from '../../web/pages/learn/clients/layout.ts';
 import { linkMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { advancePlayback, shouldHoldPlayback } from '../../web/run/playback/pace.ts';
 import { LESSON_SPEED } from '../../web/store/speeds.ts';
@@ -108,6 +109,21 @@ test('a client shows its last four replies, or as many as fit, but at least one'
   const replies = [1, 2, 3, 4, 5, 6].map((value) => replyTo(`set /a ${value}`));
   expect(fitReplies(replies, TALL, false)).toEqual({ earlier: replies.slice(0, 2), shown: replies.slice(2) });
   expect([80, 10].map((height) => fitReplies(replies, { ...TALL, height }, false).shown.length)).toEqual([2, 1]);
+});
+
+test.for([320, 390, 600, 760, 929, 1400])('a picture that is %i px wide has room for the replies it keeps', (width) => {
+  const long = replyTo('multi { check -v 0 /token; set /seats 1 }');
+  const kept = [[replyTo('get /a'), long, replyTo('get /b'), long], [], [long, long]];
+  const counts = { far: 0, near: kept.length, znodes: 3, servers: 3 };
+
+  for (const height of [leastHeight(counts, kept, width), 900]) {
+    const layout = layOutClients(counts, kept, { width, height });
+    expect(kept.map((replies, i) => fitReplies(replies, layout.replies[i]!, layout.isSlim).shown)).toEqual(kept);
+
+    const edges = layout.replies.flatMap((box) => [box.y - box.height / 2, box.y + box.height / 2]);
+    expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+    expect(edges.at(-1)).toBeLessThan(layout.height + 3);
+  }
 });
 
 test('notifications share a bubble only if they would push out their watch', () => {

@@ -1,11 +1,13 @@
 // The picture of a step about clients shows what that step did, and keeps its answer back.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { LessonClient } from '../../src/view/lesson/client-activity.ts';
 import { stepPicture, stepReplies } from '../../src/view/lesson/step-picture.ts';
+import { fitReplies } from '../../web/pages/learn/clients/fit-replies.ts';
 import { stepScope } from '../../web/pages/learn/step-scope.ts';
 import { describeRow, describeTie } from '../../web/text/application-picture.ts';
-import { describeFaults, describeReply } from '../../web/text/replies.ts';
+import { describeFaults, describePending, describeReply } from '../../web/text/replies.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -18,6 +20,8 @@ function look(session: Session, begun: readonly number[], isAnswered: boolean) {
   const { picture, clients, event } = frameAt(session, NOTHING).lesson!;
   const scope = stepScope(beat, begun, event, isAnswered);
   const { cards, ties, znodes } = stepPicture(picture!, clients, scope);
+  const repliesOf = (client: LessonClient) =>
+    stepReplies(client, scope).map((update) => describeReply(update, beat.draw));
   return {
     beat,
     cards,
@@ -25,7 +29,8 @@ function look(session: Session, begun: readonly number[], isAnswered: boolean) {
     faults: picture!.faults.map(({ active }) => active),
     rows: znodes.filter((row) => row !== null),
     lines: ties.map((tie) => `${cards.find(({ key }) => key === tie.card)!.names[0]} ${describeTie(tie)}`).join('; '),
-    replies: clients.flatMap((client) => stepReplies(client, scope).map((update) => describeReply(update, beat.draw))),
+    replies: clients.flatMap(repliesOf),
+    bubbles: clients.map((client) => [...repliesOf(client), ...describePending(client)]),
   };
 }
 
@@ -148,4 +153,14 @@ test('a notification has no line to a znode that has changed again', () => {
 test("what follows a retry is shown below the retry's error", () => {
   const { replies } = playLesson('watching-your-own-znode', 'pitfalls')[2]!.after;
   expect(replies[0]!.answer).toContain('NODEEXISTS');
+});
+
+const CLIENT_PITFALLS = readdirSync('scenarios/pitfalls')
+  .filter((file) => readFileSync(`scenarios/pitfalls/${file}`, 'utf8').includes('figure: clients'))
+  .map((file) => file.replace('.yaml', ''));
+
+test.for(CLIENT_PITFALLS)('no step of the pitfall %s has more replies than its picture makes room for', (name) => {
+  const pictures = playLesson(name, 'pitfalls').flatMap(({ before, after }) => [before, after]);
+  const bubbles = pictures.flatMap((each) => (each.beat.figure === 'clients' ? each.bubbles : []));
+  expect(bubbles.flatMap((own) => fitReplies(own, { width: 200, height: Infinity }, true).earlier)).toEqual([]);
 });

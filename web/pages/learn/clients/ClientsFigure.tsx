@@ -17,7 +17,7 @@ import { Bust } from '../../../robots/Person.tsx';
 import { onTick, shownTime } from '../../../run/clock.ts';
 import { useStore } from '../../../store/store.ts';
 import { rowName, rowNote } from '../../../text/application-picture.ts';
-import { CLIENTS_TEXT, describePending, describeReply, shortenNames } from '../../../text/replies.ts';
+import { CLIENTS_TEXT, describePending, describeReply, shortenNames, type Reply } from '../../../text/replies.ts';
 import { DIAGRAM_TEXT } from '../../../text/lesson-stage.ts';
 import { personName } from '../../../text/robots.ts';
 import { allowedDetails } from '../step-scope.ts';
@@ -54,13 +54,22 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
     servers: stage.servers.length,
   };
 
-  const layout = frame.width > 0 && frame.height > 0 ? layOutClients(counts, frame) : null;
   const details = allowedDetails(beat.draw, scope);
 
+  const hasConsole = beat.panes.includes('console');
   // The reader has to type them.
-  const hasFullNames = beat.panes.includes('console');
+  const hasFullNames = hasConsole;
   const clientOf = (card: ApplicationCard | undefined): LessonClient | undefined =>
     clients.find(({ node }) => card?.nodes.length === 1 && card.nodes[0] === node);
+
+  const replies = application.cards.map(clientOf).map((client) => {
+    const all = client === undefined ? [] : listReplies(client, scope, details);
+    return hasFullNames ? all : all.map(shortenNames);
+  });
+
+  // The step's text may name any reply, so the picture makes room for them. A console needs that room, and lists them.
+  const kept = hasConsole ? replies.map(() => []) : replies;
+  const layout = frame.width > 0 && frame.height > 0 ? layOutClients(counts, kept, frame) : null;
 
   const labelRow: RowLabeler = (row) => {
     const name = rowName(row, hasFullNames);
@@ -80,7 +89,7 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
       ref={root}
       className="clients-figure"
       aria-label={DIAGRAM_TEXT.title}
-      style={{ minHeight: leastHeight(counts, frame.width) }}
+      style={{ minHeight: leastHeight(counts, kept, frame.width) }}
     >
       {layout !== null && (
         <ApplicationPicture
@@ -94,17 +103,11 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
             const client = clientOf(application.cards[i]);
             if (client === undefined) return null;
 
-            const all = [
-              ...stepReplies(client, scope).map((update) => describeReply(update, details)),
-              ...describePending(client),
-            ];
-
-            const replies = hasFullNames ? all : all.map(shortenNames);
             return (
               <Replies
                 key={client.name}
                 name={personName(client.name)}
-                replies={replies}
+                replies={replies[i] ?? []}
                 box={box}
                 isSlim={layout.isSlim}
               />
@@ -119,6 +122,10 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
       )}
     </section>
   );
+}
+
+function listReplies(client: LessonClient, scope: StepScope, details: readonly StageDetail[]): Reply[] {
+  return [...stepReplies(client, scope).map((update) => describeReply(update, details)), ...describePending(client)];
 }
 
 function describePerson(

@@ -29,16 +29,24 @@ export function fitReplies(replies: readonly Reply[], room: Size, isSlim: boolea
   return showsMore ? { shown: joined.slice(stillHidden), earlier: joined.slice(0, stillHidden) } : separate;
 }
 
+/** Returns the height at which no reply is left out for lack of room. */
+export function neededReplyHeight(replies: readonly Reply[], width: number, isSlim: boolean): number {
+  const { shown } = fitReplies(replies, { width, height: Infinity }, isSlim);
+  return measureBubbles(shown, width, isSlim);
+}
+
 function countHidden(replies: readonly Reply[], room: Size, isSlim: boolean): number {
+  const fitting = replies.filter((_, i) => measureBubbles(replies.slice(i), room.width, isSlim) <= room.height).length;
+  return replies.length - Math.min(BUBBLES_MAX, fitting);
+}
+
+function measureBubbles(replies: readonly Reply[], width: number, isSlim: boolean): number {
   const { line, frame } = isSlim ? SIZES.slim : SIZES.wide;
   const countLines = (text: string, size: number): number =>
-    text.split('\n').reduce((sum, each) => sum + Math.ceil(measureText(each, size) / (room.width - PADDING)), 0);
+    text.split('\n').reduce((sum, each) => sum + Math.ceil(measureText(each, size) / (width - PADDING)), 0);
 
   const heights = replies.map(
     ({ heading, answer }) => frame + line * (countLines(heading, 10.5) + countLines(answer, 12)),
   );
-  const fitting = heights.filter(
-    (_, i) => heights.slice(i).reduce((sum, height) => sum + height) <= room.height,
-  ).length;
-  return replies.length - Math.min(BUBBLES_MAX, fitting);
+  return heights.reduce((sum, height) => sum + height, 0);
 }
