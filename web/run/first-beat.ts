@@ -10,7 +10,6 @@ export const UNPLAYED = {
   right: -1,
   verdict: null,
   isHeld: false,
-  lastEvent: undefined,
   following: undefined,
 } as const satisfies Partial<LessonProgress>;
 

@@ -30,6 +30,7 @@ export const chooseAnswer = (answer: number): void => pressInBeat((turn) => begi
 
 /** Starts or continues the lesson of a run that has just opened. `step` is the one that its link names, if any. */
 export async function beginLesson(turn: Turn, step: StepAddress | null): Promise<void> {
+  await hideUnseenEvents(turn);
   const { phase, answer } = getState().lessonProgress ?? {};
   await (phase === 'setup' ? setUpBeat(turn) : describeBeat(turn));
   if (step !== null) await skipToBeat(turn, step);
@@ -67,6 +68,9 @@ export async function leaveLesson(turn: Turn): Promise<void> {
   const showsServers = getState().stage.application !== null && currentStep(getState())?.figure !== 'clients';
   update((draft) => void Object.assign(draft, { lessonProgress: null, showsServers }));
   showPage('workbench');
+
+  // The workbench also shows the events of the steps that the reader came back from.
+  await returnTo(turn, currentPosition(getState()));
 }
 
 /** Reopens a pitfall whose steps the reader has left, at the same event. They may have begun since this was queued. */
@@ -87,13 +91,13 @@ export async function nextBeat(turn: Turn): Promise<void> {
 
   await halt(turn);
   await endReplay(turn);
-  const position = currentPosition(getState());
+  const left = rememberBeat(progress);
   const { following } = progress;
-  if (following !== undefined && following.progress.previous?.position.branch === position.branch) {
+  if (following !== undefined && following.progress.previous?.position.branch === left.position.branch) {
     return showAsLeft(turn, following, {});
   }
 
-  const previous = progress.isSkipping === true ? undefined : { progress, position };
+  const previous = progress.isSkipping === true ? undefined : left;
   const event = beat.rewind === null ? undefined : progress.begun[beat.rewind - 1]?.event;
 
   // A step that switches the file's bugs repeats the actions that followed. Any other rewind leaves them behind.
@@ -113,7 +117,15 @@ export async function nextBeat(turn: Turn): Promise<void> {
     previous,
   });
 
+  await hideUnseenEvents(turn);
   await setUpBeat(turn);
+}
+
+/** A run may be ahead of its lesson, such as after Back and a reload. Its later events would give answers away. */
+async function hideUnseenEvents(turn: Turn): Promise<void> {
+  const state = getState();
+  const lastEvent = Math.max(state.cursor.event, state.lessonProgress?.begun.at(-1)?.event ?? Infinity);
+  if (state.cursor.head > lastEvent) await returnTo(turn, currentPosition(state), lastEvent);
 }
 
 /**
@@ -135,19 +147,24 @@ export async function previousBeat(turn: Turn): Promise<void> {
   }
 
   // A step that was still open begins again.
-  const following = progress.phase === 'over' ? { progress, position: currentPosition(getState()) } : undefined;
-  await showAsLeft(turn, previous, { lastEvent: previous.position.event, following });
+  const following = progress.phase === 'over' ? rememberBeat(progress) : undefined;
+  await showAsLeft(turn, previous, { following });
+}
+
+function rememberBeat(progress: LessonProgress): LeftBeat {
+  const state = getState();
+  return { progress, position: currentPosition(state), lastEvent: state.cursor.head };
 }
 
 async function showAsLeft(
   turn: Turn,
-  { progress, position }: LeftBeat,
+  { progress, position, lastEvent }: LeftBeat,
   changes: Partial<LessonProgress>,
 ): Promise<void> {
   dismiss('act');
   update((draft) => void Object.assign(draft, { lessonReplay: null, playback: PAUSED }));
-  changeProgress({ previous: undefined, following: undefined, lastEvent: undefined, ...progress, ...changes });
-  await returnTo(turn, position);
+  changeProgress({ previous: undefined, following: undefined, ...progress, ...changes });
+  await returnTo(turn, position, lastEvent);
 }
 
 /** Returns to the beginning of the current beat, or of one that's `back` beats earlier. */
@@ -175,7 +192,7 @@ export async function returnToBeat(turn: Turn, back = 0): Promise<void> {
 
   update((draft) => void Object.assign(draft, { lessonReplay: null, playback: PAUSED }));
   changeProgress({ beat: place, phase: 'told', ...UNPLAYED, begun: progress.begun.slice(0, place + 1) });
-  await returnTo(turn, begun);
+  await returnTo(turn, begun, begun.event);
   await describeBeat(turn);
 }
 

@@ -24,8 +24,7 @@ export function replayableRange({
   if (lessonProgress === null || lessonProgress.phase === 'running') return null;
   const branch = branches.branches[branches.active]?.id;
   const own = lessonProgress.begun.filter((place) => place.branch === branch).map(({ event }) => event);
-  const end = lessonProgress.lastEvent ?? cursor.head;
-  const [from, to] = lessonProgress.phase === 'told' ? own.slice(-2) : [own.at(-1), end];
+  const [from, to] = lessonProgress.phase === 'told' ? own.slice(-2) : [own.at(-1), cursor.head];
   return from === undefined || to === undefined || from >= to ? null : { from, to };
 }
 
@@ -50,7 +49,7 @@ export async function endReplay(turn: Turn): Promise<void> {
   if (lessonReplay === null && cursor.event >= start) return;
 
   update((draft) => void Object.assign(draft, { lessonReplay: null, playback: PAUSED }));
-  const end = lessonProgress?.phase === 'told' ? start : (lessonProgress?.lastEvent ?? cursor.head);
+  const end = lessonProgress?.phase === 'told' ? start : cursor.head;
   await move(turn, { event: lessonReplay?.event ?? end });
 }
 

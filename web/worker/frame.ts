@@ -54,7 +54,9 @@ function frameInputAtCursor(session: Session): FrameInput {
   const past = checkpointsOf(simulation);
   const { ensemble } = session.cursor;
   const { world } = ensemble;
-  const head = simulation.ensemble.world;
+  const known = knownRun(session);
+  // A lesson may hide the branch's later events.
+  const head = (known.events < eventCount(session) ? known : simulation).ensemble.world;
   const next = isAtHead(session) ? nextAtHead(session) : (traceRowAt(past.trace, world.events + 1)?.at ?? Infinity);
   return {
     ensemble,
@@ -68,7 +70,7 @@ function frameInputAtCursor(session: Session): FrameInput {
     headTime: head.now,
     scriptWaitUs: scriptWait(run.scenario, ensemble),
     scriptLine: world.events > eventLog.live.scriptEnd ? -1 : runningLineOf(run.scenario, world),
-    known: knownRun(session),
+    known,
     ending: findEnding(session, previewBranch(session)),
     isLesson: run.scenario.document.beats !== undefined,
     drawsClients: run.scenario.document.beats?.some(({ figure }) => figure === 'clients') === true,

@@ -205,9 +205,10 @@ test('a repeated press of "Show me a solution" doesn\'t start it over', async ()
 });
 
 const lessonStateOf = (page: VirtualPage) => {
-  const { lessonProgress, cursor, run } = page.getState();
+  const { lessonProgress, cursor, run, timeline, lesson } = page.getState();
   const { beat, phase, answer, right, verdict } = lessonProgress!;
-  return { beat, phase, answer, right, verdict, hash: cursor.hash, time: cursor.time, bugs: run!.mutations };
+  const { hash, time, head } = cursor;
+  return { beat, phase, answer, right, verdict, hash, time, head, timeline, lesson, bugs: run!.mutations };
 };
 
 async function finishStep(page: VirtualPage): Promise<void> {
@@ -218,7 +219,7 @@ async function finishStep(page: VirtualPage): Promise<void> {
   await page.settle();
 }
 
-test.for(['pitfalls/sequence-number-as-token', 'lessons/12-the-day-they-forgot'])(
+test.for(['pitfalls/sequence-number-as-token', 'lessons/03-did-it-happen', 'lessons/12-the-day-they-forgot'])(
   'Back shows each step of %s as the reader left it, and Next goes on',
   async (id) => {
     const page = await openPage(`#s=${id}`);
@@ -244,6 +245,47 @@ test.for(['pitfalls/sequence-number-as-token', 'lessons/12-the-day-they-forgot']
     }
   },
 );
+
+test("a step that begins again doesn't show how it went before, but the workbench has the whole run", async () => {
+  const page = await openPage('#s=pitfalls/wiping-a-voter&step=3');
+  const unplayed = lessonStateOf(page);
+  await finishStep(page);
+  const { head } = page.getState().cursor;
+
+  void page.enqueue((turn) => page.returnToBeat(turn));
+  await page.settle();
+  expect(lessonStateOf(page)).toEqual(unplayed);
+
+  void page.enqueue(page.leaveLesson);
+  await page.settle();
+  expect(page.getState().timeline?.end).toBeGreaterThanOrEqual(head);
+});
+
+test("a step that's played again shows its events only as it gets to them", async () => {
+  const page = await openPage('#s=pitfalls/wiping-a-voter&step=4');
+  void page.enqueue(page.previousBeat);
+  await page.settle();
+
+  const event = page.getState().cursor.event + 20;
+  for (const place of [event, event - 10]) {
+    page.goTo(place);
+    await page.settle();
+    expect(page.getState().timeline?.end).toBe(event);
+  }
+});
+
+test("a reload after Back doesn't show the next step's events", async () => {
+  const page = await openPage('#s=lessons/03-did-it-happen');
+  await finishStep(page);
+  const { timeline } = page.getState();
+
+  void page.enqueue(page.nextBeat);
+  await page.settle();
+  await finishStep(page);
+  void page.enqueue(page.previousBeat);
+  await page.settle();
+  expect((await openPage(page.location.hash)).getState().timeline).toEqual(timeline);
+});
 
 test('Back from a linked step leaves an unseen question open, and shows the end of a step that plays by itself', async () => {
   const page = await openPage('#s=pitfalls/sequence-number-as-token&step=3');
