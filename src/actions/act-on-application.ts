@@ -68,8 +68,7 @@ export function applyApplicationAction(world: World, action: ApplicationAction):
   if (action.type === 'move-session') return moveSession(world, action.session, action.server);
   const { endpoint, change } = action;
   const guest = guestAt(world, endpoint);
-  const state =
-    guest === null ? undefined : peek(world.parts, externalClientsRefAt(world, guest.host)).apps.get(guest.name);
+  const state = applicationAt(world, endpoint);
   if (guest === null || state === undefined) return 'not-running';
   if ((state.process === 'down') !== (change === 'start')) return change === 'start' ? 'already' : 'not-running';
 
@@ -78,6 +77,11 @@ export function applyApplicationAction(world: World, action: ApplicationAction):
 
   own(world.parts, externalClientsRefAt(world, guest.host)).apps.set(guest.name, { ...state, process });
   return 'done';
+}
+
+export function applicationAt(world: World, endpoint: number): AppState | undefined {
+  const guest = guestAt(world, endpoint);
+  return guest === null ? undefined : peek(world.parts, externalClientsRefAt(world, guest.host)).apps.get(guest.name);
 }
 
 /** A real client picks its own server, so this breaks its connection and makes the other servers turn it away. */

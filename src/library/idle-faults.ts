@@ -4,13 +4,14 @@ import type { Action } from '../actions/action.ts';
 import { describeNobody } from '../actions/client-ref.ts';
 import { findUnresolvedRef } from '../actions/line.ts';
 import { affectsRun, endsAllFaults, type ActionNote } from '../actions/note.ts';
+import { chooseRemedy, type Remedy } from '../actions/remedy.ts';
 import { mayMatchNone, type NameBindings } from '../actions/server-ref.ts';
 import { isMissing } from '../base/action-result.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
-import { isServer } from '../ensemble/views.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeMissingTarget } from '../text/narration/ensemble.ts';
+import { describeRemedy } from '../text/narration/remedy.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import { findCaller } from './stack-frames.ts';
 
@@ -47,7 +48,7 @@ export function warnIfIdle(
     return;
   }
 
-  const text = `${subject} ${hasEffect ? 'missed a target' : 'changed nothing'}, because ${vacancy ?? describeReason(ensemble, first)}`;
+  const text = `${subject} ${hasEffect ? 'missed a target' : 'changed nothing'}, because ${vacancy ?? describeReason(ensemble, first, chooseRemedy(acted))}`;
   testWarnings.add({ kind: 'no-effect', text, subject, caller: findCaller() });
 }
 
@@ -67,15 +68,10 @@ function mayPreempt(drawn: Action, own: Action): boolean {
   return 'node' in drawn && 'node' in own && drawn.node === own.node;
 }
 
-function describeReason(ensemble: Ensemble, { action, upshot }: ActionNote): string {
+function describeReason(ensemble: Ensemble, { action, upshot }: ActionNote, remedy: Remedy | null): string {
   const names = makeNameLookup(ensemble);
+  if (remedy !== null) return describeRemedy(remedy, names, (line) => `sim.fault('${line}')`);
   if (isMissing(upshot)) return describeMissingTarget(action, upshot, names);
 
-  if (action.type !== 'start') {
-    return `that was already the case${'node' in action ? ` for ${names.node(action.node)}` : ''}`;
-  }
-
-  const name = names.node(action.node);
-  const alternative = isServer(ensemble, action.node) ? `, or use sim.fault({ restart: '${name}' })` : '';
-  return `${name} is already running. Kill it first${alternative}`;
+  return `that was already the case${'node' in action ? ` for ${names.node(action.node)}` : ''}`;
 }

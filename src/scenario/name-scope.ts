@@ -53,7 +53,12 @@ export function checkKnownName(what: string, name: string, known: readonly strin
     fail(scope, `"${name}" is an application, but this needs a server. Use a server's name, or a role such as leader`);
   }
 
-  if (what === 'server' && (scope.clients.includes(name) || scope.groups.includes(name) || isOwnerRef(name))) {
+  const isClient = scope.clients.includes(name) || scope.groups.includes(name) || isOwnerRef(name);
+  if (what === 'server' && isClient && scope.path.at(-1) === 'restart') {
+    fail(scope, `"restart" is for servers. To restart a client, use "kill: ${name}" and then "start: ${name}"`);
+  }
+
+  if (what === 'server' && isClient) {
     fail(
       scope,
       `"${name}" ${scope.groups.includes(name) ? 'is a group of clients' : 'is a client'}, but this needs a server. Use a server's name, or a verb for clients, such as "kill: ${name}" or "cut-off: ${name}"`,

@@ -155,7 +155,7 @@ test('a fault that did nothing says why and where, but heal and calm are quiet',
   sim.fault('{ alice: get /, expect: ok }');
 
   expect(sim.warnings().map(({ text }) => text)).toEqual([
-    expect.stringMatching(/^sim.restart\('leader'\) changed nothing, because s3 is already running/),
+    `sim.restart('leader') changed nothing, because s3 is already running. To restart it, use sim.fault('restart: s3')`,
     expect.stringMatching(/^"wipe: s1" changed nothing, because s1 .*running/),
     expect.stringMatching(/^"isolate: leader" changed nothing, because .*no leader/),
     expect.stringContaining('ignores the "expect"'),

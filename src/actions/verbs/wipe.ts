@@ -19,8 +19,6 @@ export const wipeVerb = defineActionVerb({
   actions: (who, { nodes }) => nodes(who).map((node) => ({ node })),
   toScriptValue: ({ node }, nameOf) => nameOf(node),
   act: (world, { node }) => emptyDisk(world, node, isConfigFile),
-  missing: ({ node }, missing, w) =>
-    missing === 'running' ? `${w.node(node)} is still running, so kill it first` : null,
   notes: () => [{ type: 'disk-wiped' }],
   sentence: ({ node }, w) => `${w.node(node)}'s data directory is wiped`,
 });

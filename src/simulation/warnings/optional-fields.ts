@@ -21,6 +21,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'acted isEnding': true,
   'acted isProlonging': true,
   'acted packets': true,
+  'acted remedy': true,
   'acted sparesLinks': true,
   'client-registration error': true,
   'client-returned isConnect': true,

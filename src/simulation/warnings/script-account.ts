@@ -4,11 +4,13 @@ import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import { affectedNodes } from '../../actions/line.ts';
 import { exitNoteOf, notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
+import { chooseRemedy } from '../../actions/remedy.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import { kindOf, type ExitReason } from '../../base/step.ts';
 import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { findPackets } from '../../kernel/network-faults.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
@@ -18,6 +20,7 @@ import { endingOf } from '../../measurements/requests.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
+import { describeRemedy } from '../../text/narration/remedy.ts';
 import { callerReply } from '../../zookeeper/client/caller-reply.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
@@ -344,6 +347,9 @@ function findIdleLine(ensemble: Ensemble, current: EnteredLine, before: EnteredL
     );
 
   if (STATE_VERBS.includes(line.verb) && isRedundant(current)) {
+    const remedy = chooseRemedy(acted);
+    if (remedy !== null) return `changed nothing, because ${describeRemedy(remedy, makeNameLookup(ensemble))}`;
+
     const names = [...new Set(nodesOf(acted))].flatMap((node) => ensemble.world.nodes[node]?.name ?? []);
     return `changed nothing, because that was already the case${names.length === 0 ? '' : ` for ${joinFirstFew(names)}`}`;
   }

@@ -20,6 +20,7 @@ import { timeoutText, timeSpanText } from '../time.ts';
 import { describeHandshake, describeSaslRequest } from './authentication.ts';
 import { describeExit } from './exits.ts';
 import { operationText, describeResult } from './operations.ts';
+import { describeRemedy } from './remedy.ts';
 import { type NarrationTable } from './zab.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
@@ -196,9 +197,10 @@ export function lastingText({ lastsUs }: { readonly lastsUs?: number }): string 
 
 /** Describes a performed action and its result. */
 export function describeActionNote(
-  { action, upshot: result, packets, isProlonging, sparesLinks, backoffUs }: ActionNote,
+  { action, upshot: result, remedy, packets, isProlonging, sparesLinks, backoffUs }: ActionNote,
   w: NameLookup,
 ): string {
+  if (remedy !== undefined) return `${isMissing(result) ? 'no effect' : 'no change'}: ${describeRemedy(remedy, w)}`;
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
   const words = `${describeAction(action, w)}${action.lastsUs === undefined ? '' : ` (for ${timeSpanText(action.lastsUs)})`}`;
   if (isProlonging === true) return `an earlier fault now lasts longer: ${words}`;
@@ -267,7 +269,7 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
     case 'no-record':
       return `the file on ${node} has no records`;
     case 'running':
-      return `${node} is still running`;
+      return `${node} is still running, so kill it first`;
     case 'out-of-turn':
       return 'a client lists a server that the script has to add first';
     case 'gone':
