@@ -28,7 +28,8 @@ export function findRemedy(world: World, action: Action, result: ActionResult): 
   if (power !== 'up') return result === 'not-running' ? { verb: 'start', node } : null;
   if (paused && (type === 'start' || type === 'stop' || type === 'unstall')) return { verb: 'resume', node };
 
-  const stall = stalls.find(({ until }) => until > world.now);
+  // A timed stall ends by itself, and may not be the user's.
+  const stall = stalls.find(({ until }) => until === Infinity);
   const meansToContinue = type === 'start' || type === 'resume' || type === 'unstall';
   if (stall !== undefined && meansToContinue) return { verb: 'unstall', node, kind: stall.kind };
 

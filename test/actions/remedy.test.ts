@@ -37,6 +37,7 @@ test.each([
   [UNSTALL, 'pause: s1', 'resume: s1'],
   ['resume: s1', STALL, UNSTALL],
   ['start: s1', 'kill: s2', 'restart: s1'],
+  ['start: s1', 'stall: { server: s1, thread: SyncThread, for: 2s }', 'restart: s1'],
   ['start: s1', 'remove: s1', 'add: NAME'],
   ['resume: s1', 'remove: s1', 'add: NAME'],
   ['resume: alice', 'kill: alice', 'start: alice'],
