@@ -276,27 +276,72 @@ test.for([
     expect(titles).toMatch(/is cut\n[^]*TIMEOUT.*\nbackup: set .*\nbackup reports role active.*\nprimary: set /);
 
     const late = steps.find(({ title }) => title.startsWith('primary: set'))!;
-    const [, receivedAt] = /but the network held it back, and s\d only received it at ([\d.]+) s/.exec(late.text)!;
-    expect(Number(receivedAt)).toBeCloseTo(late.at / 1e6, 1);
+    const [, releasedAt] = /but the network held it back until ([\d.]+) s/.exec(late.text)!;
+    expect(Number(releasedAt)).toBeCloseTo(late.at / 1e6, 1);
   },
 );
 
+const APP_PAUSE = { pause: 'app', for: '1500ms' };
+const SERVERS_PAUSE = { pause: 'all', for: '1500ms' };
+
 test.for([
-  ['a held reply', { type: 'REPLY', by: '1s' }, 'but the network held its reply back.'],
-  ['a slight delay', { type: 'OP', by: '1ms' }, 'The call was made at 2.000 s. '],
-] as const)('a slow call blames the network only if it was held for long: %s', ([, delay, sentence]) => {
+  [{ type: 'REPLY', by: '1s' }, [], /but the network held its reply back until 3\.0/],
+  [{ type: 'OP', by: '1ms' }, [SERVERS_PAUSE], /are paused[^]*The call was made at 2\.000 s\./],
+  [{ type: 'OP', by: '300ms' }, [SERVERS_PAUSE], /are paused[^]*held it back until 2\.30/],
+  [{ type: 'REPLY', by: '20ms' }, [{ wait: '20ms' }, APP_PAUSE], /is paused[^]*The call was made at 2\.000 s\./],
+] as const)('a slow call is blamed on a delay only for as long as that lasted: %j', ([delay, pause, told]) => {
   const source = `export async function app(zk) {
-    await zk.sleep(2000 - zk.now);
+    await zk.sleep(1990 - zk.now);
+    zk.report({ ready: true });
+    await zk.sleep(10);
     await zk.delete('/gone');
   }`;
   const script = [
-    { wait: '1s' },
+    { until: 'app reports ready true' },
     { delay: { ...delay, client: 'app' } },
-    ...(delay.type === 'OP' ? [{ stall: { server: 'leader', thread: 'PrepRequestProcessor', for: '2s' } }] : []),
+    ...pause,
     { wait: '3s' },
   ];
 
-  expect(stepsOf(source, { script }).map(({ text }) => `${text} `)).toContainEqual(expect.stringContaining(sentence));
+  expect(
+    stepsOf(source, { script })
+      .map(({ title, text }) => `${title}. ${text}`)
+      .join('\n'),
+  ).toMatch(told);
+});
+
+test("a late write is shown with its writer's outdated check, and the kill that began the takeover", () => {
+  const source = `export async function late(zk) {
+    await zk.multi([{ create: '/state', data: 'late' }, { create: '/assigned', data: 'late' }]);
+    await zk.sleep(2000 - zk.now);
+    await zk.get('/assigned');
+    await zk.get('/state');
+    await zk.set('/state', 'late');
+    await zk.call('rival', 'done');
+  }
+  export async function boss(zk) { await zk.create('/boss', '', { ephemeral: true }); await zk.sleep(1e6); }
+  export async function rival(zk) {
+    zk.onCall(() => zk.assert(false));
+    do await zk.sleep(1000); while (await zk.exists('/boss'));
+    await zk.set('/assigned', 'rival');
+    await zk.set('/state', 'rival');
+  }`;
+  const clients = ['late', 'boss', 'rival'].map((name) => ({
+    name,
+    run: name,
+    timeout: name === 'boss' ? '4s' : '30s',
+  }));
+  const script = [
+    { wait: '1s' },
+    { delay: { type: 'OP', client: 'late', op: 'set', by: '9s' } },
+    { kill: 'boss' },
+    { wait: '12s' },
+  ];
+  const titles = stepsOf(source, { clients, script }).map(({ title }) => title);
+
+  expect(titles.join('\n')).toMatch(
+    /boss is killed\nlate: get \/assigned[^]*expires\nrival: set \/assigned.*\nrival: set \/state/,
+  );
 });
 
 test('Markdown quotes the line that failed as a block of code', () => {

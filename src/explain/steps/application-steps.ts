@@ -9,6 +9,7 @@ import type { SourceLine } from '../../programs/program.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
+import { lastingOnsetsAt } from '../../view/record/fault-spans.ts';
 import { answerSteps } from './answer-steps.ts';
 import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
@@ -183,7 +184,7 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
 /** A lost update, the faults that held up its writer, and the fault or expiry that may have brought in a second one. */
 function followRace(
   evidence: ViolationEvidence,
-  { check, hits }: Findings,
+  { check, faults, hits }: Findings,
   { read, write, overwrite }: LostUpdate,
 ): StepCandidate[] {
   const end = overwrite.proposal.event;
@@ -205,12 +206,27 @@ function followRace(
   return [
     ...dataSteps(evidence, check, () => true),
     ...[...held, ...delays.slice(-2), ...provocations.slice(-1)].map(({ fault }) => faultStep(evidence, fault)),
-    ...provocations.slice(-1).map(({ call }) => programCallStep(evidence, call, STEP_WEIGHTS.related)),
+    ...provocations.slice(-1).map(({ call }) => programCallStep(evidence, call, STEP_WEIGHTS.cause + 3)),
     ...(rival === null ? [] : takeoverSteps(evidence, rival, read.event, end)),
-    ...expiries.slice(-1).flatMap((expiry) => [expiry, ...creationSteps(evidence, expiry)]),
+    ...expiries
+      .slice(-1)
+      .flatMap((expiry) => [...silencingSteps(evidence, faults, expiry), expiry, ...creationSteps(evidence, expiry)]),
     ...reportSteps(evidence, check),
     ...culpritSteps(evidence, true),
   ];
+}
+
+/** The latest fault on a process that's still in effect when its session expires. */
+function silencingSteps(
+  evidence: ViolationEvidence,
+  faults: readonly FaultDescription[],
+  { node, event }: StepCandidate,
+): StepCandidate[] {
+  const lasting = lastingOnsetsAt(evidence.history.faultSnapshots, event);
+  const fault = faults.findLast(
+    ({ nodes, events }) => nodes.includes(node) && events.some((each) => lasting.includes(each)),
+  );
+  return fault === undefined ? [] : [faultStep(evidence, fault)];
 }
 
 /** The role that a process took on between two events. */

@@ -7,7 +7,7 @@ import { clientCallText, clientResultText } from '../../text/narration/client-ca
 import { atLine, describeCallOutcome, sourceLineText } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
-import type { RequestLife } from '../../view/record/requests.ts';
+import type { Hold } from '../../view/record/requests.ts';
 import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import type { StepCandidate } from './candidate.ts';
 import { AT_ONCE_US, type Write } from './data-flow.ts';
@@ -31,7 +31,7 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
   const write = writeOf(call);
   const { event, at } = momentOf(evidence, call);
   const sentences = [
-    ...(at - sent.at >= SLOW_US ? [lateCallSentence(evidence, call)] : []),
+    ...(at - sent.at >= SLOW_US ? [lateCallSentence(call, at)] : []),
     ...(call.kind === 'request' ? fateSentences(call.operation, call.error, write) : deliverySentences(evidence, call)),
     ...(call.kind === 'request' && end === null ? [unansweredSentence(call.operation, write)] : []),
     ...reactionSentences(evidence, call),
@@ -57,23 +57,18 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
 }
 
 /** Returns how the network held the call's request or reply, unless that was too brief to make the call slow. */
-export function findHold(call: ProgramCall): RequestLife['hold'] {
-  if (call.kind === 'peer' || call.request.hold === undefined) return undefined;
-
-  const { hold, received } = call.request;
-  const arrivedAt = (hold.isReply ? call.end : received)?.at ?? Infinity;
-  return arrivedAt - hold.at >= SLOW_US ? hold : undefined;
+export function findHold(call: ProgramCall): Hold | undefined {
+  const hold = call.kind === 'request' ? call.request.hold : undefined;
+  return hold !== undefined && hold.endsAt - hold.at >= SLOW_US ? hold : undefined;
 }
 
-function lateCallSentence({ names }: ViolationEvidence, call: ProgramCall): string {
+/** A hold explains a step's time only if it came before that. */
+function lateCallSentence(call: ProgramCall, stepAt: number): string {
   const made = `The call was made at ${shortTimeText(call.sent.at)}`;
   const hold = findHold(call);
-  if (hold === undefined) return `${made}.`;
-  if (hold.isReply) return `${made}, but the network held its reply back.`;
+  if (hold === undefined || hold.endsAt > stepAt) return `${made}.`;
 
-  const received = call.kind === 'request' ? call.request.received : undefined;
-  const arrival = received && `, and ${names.node(received.node)} only received it at ${shortTimeText(received.at)}`;
-  return `${made}, but the network held it back${arrival ?? ''}.`;
+  return `${made}, but the network held ${hold.isReply ? 'its reply' : 'it'} back until ${shortTimeText(hold.endsAt)}.`;
 }
 
 /**

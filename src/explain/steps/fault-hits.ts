@@ -15,7 +15,7 @@ import {
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
 import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
-import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
+import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote } from './history.ts';
 import {
@@ -72,7 +72,7 @@ function listSuspects(
 ): FaultDescription[] {
   const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
   const holder = findHoldingFault(evidence, call, earlier);
-  if (holder !== undefined && call.error === null) return [holder];
+  if (holder !== undefined && isExplainedByHold(call)) return [holder];
 
   const rule = findDroppingRule(evidence, call);
   const isParty = (node: number): boolean =>
@@ -86,7 +86,20 @@ function listSuspects(
     return !nodes.some((node) => isClient(evidence, node)) && !(isUndelivered && role === 'timing');
   };
 
-  return unique([holder, earlier.findLast(isSuspect)]).filter((fault) => fault !== undefined);
+  // A release counts as a timing fault, but it only ends the hold.
+  const isRelease = ({ role, event }: FaultDescription): boolean =>
+    role === 'timing' && faultActionAt(evidence.history.faultSnapshots, event) === null;
+  const others = holder === undefined ? earlier : earlier.filter((fault) => fault !== holder && !isRelease(fault));
+  return [holder, others.findLast(isSuspect)].filter((fault) => fault !== undefined);
+}
+
+/** Whether the call succeeded, and would have been quick without the time for which it was held. */
+function isExplainedByHold(call: ProgramCall): boolean {
+  const hold = findHold(call);
+  if (hold === undefined || call.error !== null) return false;
+
+  const afterHoldUs = call.end === null ? 0 : call.end.at - hold.endsAt;
+  return hold.at - call.sent.at + afterHoldUs < SLOW_US;
 }
 
 function isClient({ ensemble }: ViolationEvidence, node: number): boolean {
@@ -124,7 +137,8 @@ function findHoldingFault(
   const hold = findHold(call);
   if (hold === undefined) return undefined;
 
-  const onset = hold.rule === null ? hold.event : findRuleOnset(history.faultSnapshots, hold.rule);
+  const { rule } = hold.note;
+  const onset = rule === null ? hold.event : findRuleOnset(history.faultSnapshots, rule);
   return faults.find(({ events }) => onset !== undefined && events.includes(onset));
 }
 

@@ -10,7 +10,7 @@ import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt } from '../../ensemble/views.ts';
-import { listBlockedPackets } from '../../kernel/network-note.ts';
+import { isBlocking, listBlockedPackets, type CaughtNote } from '../../kernel/network-note.ts';
 import type { EventRecord, World } from '../../kernel/world.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
@@ -33,16 +33,21 @@ export type CallOrigin =
   | { readonly by: 'program'; readonly place: SourceLine | null }
   | { readonly by: 'script'; readonly event: number };
 
+export interface Hold extends Stage {
+  readonly note: CaughtNote;
+  readonly isReply: boolean;
+  /** When the packet was released, lost, or delivered after its delay. Infinity while it's held. */
+  endsAt: number;
+}
+
 /** Each stage is undefined until it happens. The requests of a command, such as lock, share its call and its origin. */
 export interface RequestLife {
   readonly invoked: Noted<'client-invoked'>;
   /** Undefined for a workload's request. */
   readonly origin: CallOrigin | undefined;
   sent?: Noted<'client-sent' | 'workload-sent'>;
-  /** Set if a fault held or delayed the request or its reply. `rule` is null if the packet was already in flight. */
-  hold?: Stage & { readonly rule: number | null; readonly isReply: boolean };
-  /** When its server read it. */
-  received?: Stage;
+  /** The first time that a fault held or delayed the request or its reply. */
+  hold?: Hold;
   /** The last thread of a server that took it, or that sent its reply. */
   lastSeen?: Stage & { readonly thread: number; readonly isAnswered: boolean };
   /** Set if the leader put a sync aside until it had committed `zxid`. */
@@ -62,6 +67,8 @@ export interface RequestRecord {
   readonly all: RequestLife[];
   /** Those that have a `drop`. */
   readonly dropped: RequestLife[];
+  /** The holds that haven't ended. */
+  readonly holds: Set<Hold>;
   readonly byTrace: Map<RequestTrace, RequestLife>;
   /** By client and call. A command makes one request at a time, so only its latest is here. */
   readonly byCall: Map<string, RequestLife>;
@@ -78,6 +85,7 @@ export function makeRequestRecord(): RequestRecord {
   return {
     all: [],
     dropped: [],
+    holds: new Set(),
     byTrace: new Map(),
     byCall: new Map(),
     origins: new Map(),
@@ -149,7 +157,6 @@ function recordInput(requests: RequestRecord, ensemble: Ensemble): void {
   const request = record.input === null ? undefined : findRequestIn(requests, record.input);
   if (request === undefined) return;
 
-  request.received ??= stageOf(record);
   request.lastSeen = { ...stageOf(record), thread: record.thread, isAnswered: false };
   if (request.invoked.note.operation.op !== 'sync') return;
 
@@ -197,15 +204,25 @@ function recordDrop({ dropped }: RequestRecord, request: RequestLife, record: Ev
   dropped.push(request);
 }
 
-function recordHolds({ byLink }: RequestRecord, world: World): void {
+function recordHolds({ byLink, holds }: RequestRecord, world: World): void {
+  for (const hold of holds) {
+    if (isBlocking(world, hold.note)) continue;
+    hold.endsAt = Math.min(hold.endsAt, world.now);
+    holds.delete(hold);
+  }
+
   for (const note of notesOf(world.record)) {
     if (note.type !== 'packet-caught') continue;
 
-    for (const { packet } of listBlockedPackets(world, note)) {
+    const blocked = listBlockedPackets(world, note);
+    for (const { packet } of blocked) {
       const isRequest = isClientPacket(packet) && packet.type === 'OP';
       const isReply = isServerPacket(packet) && packet.type === 'REPLY';
       const request = isRequest || isReply ? byLink.get(`${note.link} ${packet.xid}`) : undefined;
-      if (request !== undefined) request.hold ??= { ...stageOf(world.record), rule: note.rule, isReply };
+      if (request === undefined || request.hold !== undefined) continue;
+
+      request.hold = { ...stageOf(world.record), note, isReply, endsAt: blocked[0]?.at ?? Infinity };
+      holds.add(request.hold);
     }
   }
 }
