@@ -8,7 +8,7 @@ import { pushHistoryEntry, writeAddressNow } from './address-bar.ts';
 import { SOLVED_BY_READER, beginBeat, changeProgress, describeBeat, endBeat, playBeat, setUpBeat } from './beat.ts';
 import { returnTo } from './branches.ts';
 import { showCounterpart, switchBugs } from './bug-toggle.ts';
-import { halt, move, send } from './controller.ts';
+import { endLesson, halt, move, send } from './controller.ts';
 import { UNPLAYED, beatStart, isAutomaticBeat } from './first-beat.ts';
 import { hasBeatStart, type StepAddress } from './lesson-progress.ts';
 import { loadRun, reloadShownRun } from './load-run.ts';
@@ -66,11 +66,9 @@ export async function leaveLesson(turn: Turn): Promise<void> {
 
   pushHistoryEntry();
   const showsServers = getState().stage.application !== null && currentStep(getState())?.figure !== 'clients';
-  update((draft) => void Object.assign(draft, { lessonProgress: null, showsServers }));
+  update((draft) => void (draft.showsServers = showsServers));
+  endLesson();
   showPage('workbench');
-
-  // The workbench also shows the events of the steps that the reader came back from.
-  await returnTo(turn, currentPosition(getState()));
 }
 
 /** Reopens a pitfall whose steps the reader has left, at the same event. They may have begun since this was queued. */

@@ -17,7 +17,7 @@ import { editorDisplacesStory, showsDemonstration, withPaneFirst } from '../stor
 import { pushHistoryEntry, writeAddress, writeAddressNow } from './address-bar.ts';
 import { applyFrame } from './apply-frame.ts';
 import { getWorkerClient } from './connection.ts';
-import { awaitSteps, move, refreshFrame, setPlayback } from './controller.ts';
+import { awaitSteps, endLesson, move, refreshFrame, setPlayback } from './controller.ts';
 import { firstBeat } from './first-beat.ts';
 import { buildFrameRequest } from './frame-request.ts';
 import { formatLessonProgress, parseLessonProgress, parseStepAddress } from './lesson-progress.ts';
@@ -263,7 +263,8 @@ async function reportRefusal(turn: Turn, reply: WorkerReply, options: OpenRunOpt
     if (getState().run === null) {
       await loadRun(turn, { id, text, seed: null, event: null, clicks: [], plays: false }, requested);
     }
-    update((draft) => void Object.assign(draft, { rejectedText: options.text, lessonProgress: null }));
+    update((draft) => void (draft.rejectedText = options.text));
+    endLesson();
     if (hasStayed(requested)) showPane('editor');
     return;
   }

@@ -18,7 +18,7 @@ import type { Popup, State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { enterPage, leavePage } from './address-bar.ts';
 import { prefersReducedMotion } from './clock.ts';
-import { pause, refreshFrame } from './controller.ts';
+import { endLesson, pause, refreshFrame } from './controller.ts';
 import { play } from './play.ts';
 import { enqueue } from './queue.ts';
 
@@ -77,11 +77,11 @@ export function showPane(pane: PaneName): void {
     const comesWithServers = EMBEDDED === null && (pane === 'logs' || pane === 'znodes');
     if (comesWithServers && showsApplicationAlone(getState())) draft.showsServers = true;
     draft.isProjecting = false;
-    draft.lessonProgress = null;
     if (pane === 'editor' || (draft.isNarrow && EMBEDDED === null && pane !== 'ensemble')) {
       draft.isEditing = pane === 'editor';
     }
   });
+  endLesson();
   showPage('workbench');
 }
 

@@ -246,20 +246,29 @@ test.for(['pitfalls/sequence-number-as-token', 'lessons/03-did-it-happen', 'less
   },
 );
 
-test("a step that begins again doesn't show how it went before, but the workbench has the whole run", async () => {
-  const page = await openPage('#s=pitfalls/wiping-a-voter&step=3');
-  const unplayed = lessonStateOf(page);
-  await finishStep(page);
-  const { head } = page.getState().cursor;
+const LESSON_EXITS: Record<string, (page: VirtualPage) => unknown> = {
+  'its own button': (page) => page.enqueue(page.leaveLesson),
+  "the site's header": (page) => page.openWorkbench(),
+  'a pane': (page) => page.showPane('logs'),
+};
 
-  void page.enqueue((turn) => page.returnToBeat(turn));
-  await page.settle();
-  expect(lessonStateOf(page)).toEqual(unplayed);
+test.for(Object.keys(LESSON_EXITS))(
+  'a step that begins again hides how it went, until the reader leaves by %s',
+  async (exit) => {
+    const page = await openPage('#s=pitfalls/wiping-a-voter&step=3');
+    const unplayed = lessonStateOf(page);
+    await finishStep(page);
+    const { head } = page.getState().cursor;
 
-  void page.enqueue(page.leaveLesson);
-  await page.settle();
-  expect(page.getState().timeline?.end).toBeGreaterThanOrEqual(head);
-});
+    void page.enqueue((turn) => page.returnToBeat(turn));
+    await page.settle();
+    expect(lessonStateOf(page)).toEqual(unplayed);
+
+    LESSON_EXITS[exit]!(page);
+    await page.settle();
+    expect(page.getState().timeline?.end).toBeGreaterThanOrEqual(head);
+  },
+);
 
 test("a step that's played again shows its events only as it gets to them", async () => {
   const page = await openPage('#s=pitfalls/wiping-a-voter&step=4');
