@@ -139,6 +139,18 @@ test('a program that starts during a partition is on the side of `outside`', asy
   await own.until('late is connected');
 });
 
+test.for([
+  ['kill', 'resume', 'start'],
+  ['pause', 'start', 'resume'],
+])('after %s, %s has no effect on a program, and points to %s', ([fault, verb, remedy]) => {
+  const own = (sim = takeOver());
+  own.program('app', () => setInterval(() => {}, 100));
+  own.fault(`${fault}: app`);
+
+  expect(JSON.stringify(own.fault(`${verb}: app`))).toContain(`${remedy}: app`);
+  expect(own.fault(`${remedy}: app`).applied).toBe(true);
+});
+
 test('pause, kill, and start act on the program', async () => {
   const own = (sim = takeOver());
   const ticks = { starts: 0, count: 0 };

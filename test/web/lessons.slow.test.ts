@@ -71,6 +71,13 @@ test('the recap and the lessons each link to every pitfall, and to none that is 
   expect([new Set(ofRecap), new Set(ofLessons)]).toEqual([new Set(pitfalls), new Set(pitfalls)]);
 });
 
+test("the recap says where it departs from the Programmer's Guide, and that a holder resumes only in its session", () => {
+  const meanings = new Map(RECAP_SECTIONS.flatMap(({ terms }) => terms.map(([term, meaning]) => [term, meaning])));
+
+  expect(meanings.get('Timeliness')).toMatch(/The Guide promises.*But timeouts catch only silence/);
+  expect(meanings.get('After Disconnected')).toContain('only in the same session');
+});
+
 test('each entry of the recap is one or two short sentences', () => {
   const meanings = RECAP_SECTIONS.flatMap(({ terms }) => terms.map(([, meaning]) => meaning));
   expect(meanings.filter((each) => each.split(' ').length > 25 || each.split('. ').length > 2)).toEqual([]);
