@@ -9,6 +9,7 @@ import {
   addChunkReport,
   canaryResult,
   canaryTask,
+  countWaitingReports,
   isWanted,
   listAheadOfTurn,
   nextChunkTask,
@@ -139,7 +140,10 @@ export async function runChunks(context: HuntContext, terminal: Terminal): Promi
   progress.clear();
   // Waits for running chunks, because no other process runs their seeds.
   const unfinished = [...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : []));
-  if (!runner.stay) await finishChunks(unfinished, context, terminal);
+  if (!runner.stay) {
+    await finishChunks(unfinished, context, terminal);
+    countWaitingReports(hunt);
+  }
   hunt.wallMs = wallMs();
 
   // Their turn won't come, but they're still reported and minimized.

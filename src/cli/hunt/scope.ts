@@ -12,11 +12,13 @@ import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { shellQuote } from '../io/run-options.ts';
 import type { HuntJson } from './json.ts';
+import { parseShard } from './options.ts';
 import { countRunsOfThisBuild } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 
-const NEXT_SEEDS_MIN = 1000;
+/** Either takes a minute or a few. */
+const NEXT_SEEDS_MIN = { servers: 1000, application: 32 } as const;
 
 /** Names what was tested, unless the counterexamples already do. */
 export function testedLines(json: HuntJson): string[] {
@@ -51,8 +53,8 @@ export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
   const { out, merge, resume } = request;
   const { runs, found, seeds } = json;
   const others = [...(out === undefined ? [] : [unusedOutFlag()]), ...(resume === true ? strategyFlags(json) : [])];
-  const flagsAfter = (last: number): string =>
-    `\`${[`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}`, ...others].join(' ')}\``;
+  const count = Math.max(runs, NEXT_SEEDS_MIN[json.strategy === APPLICATION_STRATEGY ? 'application' : 'servers']);
+  const flagsAfter = (last: number): string => `\`${[`--seeds ${last + 1}..${last + count}`, ...others].join(' ')}\``;
   const isOwn = getsLongSearch(json, json);
   if (isOwn && found.length > 0 && found.every(showedNoHarm)) {
     return [
@@ -69,18 +71,20 @@ export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
 
   const { first, last } = unrequested;
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
-  if (runs === last - first + 1) return [`Ran ${range}. To continue with new ones, add ${flagsAfter(last)}.`];
-
-  return [
-    `Ran ${formatCount(runs)} of the ${range}. To continue, add ${flagsAfter(findSeedBeforeGap(json, request))}.`,
-  ];
+  const next = flagsAfter(findNextSeed(json, request) - 1);
+  return runs === last - first + 1
+    ? [`Ran ${range}. To continue with new ones, add ${next}.`]
+    : [`Ran ${formatCount(runs)} of the ${range}. To continue, add ${next}.`];
 }
 
-/** Returns the last seed before the first one that didn't run. A shard leaves whole chunks to the others. */
-function findSeedBeforeGap({ chunks }: HuntJson, { shard }: HuntRequest): number {
-  const isLeftToOthers = (last: number): boolean => shard !== undefined && last % SEEDS_PER_CHUNK === 0;
-  const ends = chunks.map(({ last }) => last);
-  return ends.find((last, i) => chunks[i + 1]?.first !== last + 1 && !isLeftToOthers(last)) ?? Math.max(...ends);
+/** Returns the first seed that didn't run. Shards take turns with chunks, so they continue from the start of its round. */
+function findNextSeed({ chunks }: HuntJson, { shard }: HuntRequest): number {
+  const shards = shard === undefined ? 1 : parseShard(shard).of;
+  const round = shards * SEEDS_PER_CHUNK;
+
+  const following = chunks.map(({ last }) => last + 1 + (last % SEEDS_PER_CHUNK === 0 ? round - SEEDS_PER_CHUNK : 0));
+  const next = Math.min(...following.filter((seed, i) => chunks[i + 1]?.first !== seed));
+  return shards === 1 ? next : next - ((next - 1) % round);
 }
 
 /** Suggests another size and walks if a hunt missed its chosen bugs. */

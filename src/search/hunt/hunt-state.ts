@@ -240,6 +240,15 @@ export function addChunkFailure(hunt: Hunt, task: ChunkTask, why: string, wallMs
   if (hunt.order.inSeedOrder) countInOrder(hunt, wallMs);
 }
 
+/** Counts the reports that still wait for lower seeds, which a hunt that ends early won't run. Finds are in `ahead`. */
+export function countWaitingReports(hunt: Hunt): void {
+  if (hunt.isOver) return;
+
+  for (const { task, report } of hunt.underway.splice(0)) {
+    if (report?.find === null) countReport(hunt, report, task, hunt.wallMs);
+  }
+}
+
 /** Counts reports in seed order, up to the first missing one. */
 function countInOrder(hunt: Hunt, wallMs: number): void {
   const { underway, left } = hunt;

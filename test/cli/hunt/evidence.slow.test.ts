@@ -97,51 +97,19 @@ test('a hunt without --seeds says which seeds it ran and how to continue', async
 });
 
 test.for([
-  [
-    'a chunk that stopped early',
-    [
-      [1, 3],
-      [17, 32],
-    ],
-    undefined,
-    4,
-  ],
-  [
-    'a chunk that never reported',
-    [
-      [1, 16],
-      [33, 48],
-    ],
-    undefined,
-    17,
-  ],
-  [
-    "a shard's chunks",
-    [
-      [1, 16],
-      [33, 48],
-    ],
-    '1/2',
-    49,
-  ],
-  [
-    "a shard's chunk that stopped early",
-    [
-      [1, 16],
-      [33, 35],
-      [65, 70],
-    ],
-    '1/2',
-    36,
-  ],
-] as const)('the advice to continue skips no seed after %s', ([, ranges, shard, next]) => {
-  const chunks = ranges.map(([first, last]) => ({ first, last }));
+  ['a chunk that stopped early', '1..3 17..32', {}, 4],
+  ['a chunk that never reported', '1..16 33..48', {}, 17],
+  ["a shard's chunks", '1..16 33..48', { shard: '1/2' }, 65],
+  ["a shard's chunk that stopped early", '1..16 33..35 65..70', { shard: '1/2' }, 33],
+  ["a later shard's", '17..32 49..51', { shard: '2/2' }, 33],
+] as const)('the advice to continue skips no seed after %s', ([, ranges, request, next]) => {
+  const chunks = ranges.split(' ').map((range) => ({ first: parseInt(range), last: Number(range.split('..')[1]) }));
   const runs = chunks.reduce((sum, { first, last }) => sum + last - first + 1, 0);
-  const json = { runs, chunks, found: [], seeds: null, mutations: [] } as unknown as HuntJson;
+  const adviceFor = (strategy: string) =>
+    nextSeedLines({ runs, chunks, strategy, found: [], seeds: null, mutations: [] } as unknown as HuntJson, request)[0];
 
-  expect(nextSeedLines(json, shard === undefined ? {} : { shard })).toEqual([
-    expect.stringContaining(`To continue, add \`--seeds ${next}..${next + 999}\``),
-  ]);
+  expect(adviceFor('thorough')).toContain(`To continue, add \`--seeds ${next}..${next + 999}\``);
+  expect(adviceFor('application')).toContain(`--seeds ${next}..${next + 31}\``);
 });
 
 test("a release's count leaves out exactly the bugs that its list marks as not expected in production", async () => {

@@ -9,6 +9,7 @@ import {
   addChunkFailure,
   addChunkReport,
   areAllSeedsScheduled,
+  countWaitingReports,
   makeHunt,
   nextChunkTask,
   type Hunt,
@@ -139,4 +140,24 @@ test("a violation without a scenario is reported, and doesn't turn its bug off",
     without: [],
     aborted: [{ seeds: [7], message: expect.stringContaining('I-LOG was violated') }],
   });
+});
+
+test("a hunt that ends early counts the chunks behind one that was stopped, and knows that it's incomplete", () => {
+  const settings = {
+    preset: 'fixed',
+    mutations: [],
+    without: bugs,
+    strategy: 'random',
+    properties: [],
+    ensemble: null,
+  } as const;
+  const hunt = makeHunt({ settings, first: 1, last: 32, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  const [stopped, whole] = [nextChunkTask(hunt)!, nextChunkTask(hunt)!];
+  addChunkReport(hunt, reportOf({ ...stopped, last: 3 }), stopped, 0);
+  addChunkReport(hunt, reportOf(whole), whole, 0);
+  expect(hunt.totals.runs).toBe(3);
+
+  countWaitingReports(hunt);
+  expect(hunt.totals.runs).toBe(19);
+  expect(areAllSeedsScheduled(hunt)).toBe(false);
 });
