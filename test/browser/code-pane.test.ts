@@ -43,6 +43,17 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
+  test("Find a bug counts its runs, and Stop says what it didn't try", { tags: ['full'] }, async () => {
+    const page = await bench.open(FAILOVER, LAPTOP);
+    await openPanel(page, 'Code');
+    await button(page, 'Find a bug').click();
+    await page.locator('.code-status', { hasText: /Trying faults: [1-9]\d* of 300 runs/ }).waitFor();
+
+    await button(page, 'Stop').click();
+    await status(page, 'No bug in');
+    await status(page, 'never lost its connection');
+  });
+
   test(
     'a new application is one draft with its scenario, takes a file, and shows a silent error',
     { tags: ['full'] },

@@ -4,7 +4,7 @@ import { jobFailureMessage, searchWorkerCount, startJobClient } from '../worker/
 import type { FaultSearchInput, Jobs } from '../worker/jobs/jobs.ts';
 import { mergeFindings } from '../../src/search/hunt/program-findings.ts';
 
-type Progress = Jobs['faultSearch']['sign'];
+export type SearchProgress = Jobs['faultSearch']['sign'];
 
 export interface FaultSearchEnd {
   readonly found: FaultSearchResult | null;
@@ -15,11 +15,11 @@ export interface FaultSearchEnd {
 /** Returns a function that stops the search, after which neither listener is called. */
 export function searchInWorkers(
   input: Omit<FaultSearchInput, 'every'>,
-  onProgress: (progress: Progress) => void,
+  onProgress: (progress: SearchProgress) => void,
   onEnd: (end: FaultSearchEnd) => void,
 ): () => void {
   const workers = Array.from({ length: searchWorkerCount() }, startJobClient);
-  const progress = workers.map((): Progress => ({ tries: 0, isMinimizing: false }));
+  const progress = workers.map((): SearchProgress => ({ tries: 0, isMinimizing: false }));
   const stop = (): void => {
     for (const worker of workers) worker.end();
   };
@@ -29,7 +29,7 @@ export function searchInWorkers(
   };
 
   for (const [i, worker] of workers.entries()) {
-    const onWorkerProgress = (sign: Progress): void => {
+    const onWorkerProgress = (sign: SearchProgress): void => {
       progress[i] = sign;
       onProgress({
         tries: progress.reduce((sum, { tries }) => sum + tries, 0),

@@ -23,7 +23,8 @@ export const CODE_TEXT = {
   replay: 'Replay with my changes',
   find: 'Find a bug',
   stop: 'Stop',
-  searching: (runs: number) => `Trying random faults: ${pluralize(runs, 'run')} so far.`,
+  searching: (runs: number, runsMax: number, walks: number) =>
+    `Trying faults: ${formatCount(runs)} of ${formatCount(runsMax)} runs${walks === 0 ? '' : `, and ${pluralize(walks, 'walk')}`}.`,
   minimizing: 'Found a bug. Removing the faults that it doesn’t need…',
   nothingFound: (runs: number) =>
     `No bug in ${pluralize(runs, 'run')}. That doesn’t prove that there’s none; press again for other faults.`,

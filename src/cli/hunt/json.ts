@@ -135,6 +135,7 @@ const chunk = z.strictObject({
         .array(z.strictObject({ line: z.string(), times: count, hasLostConnection: z.boolean() }))
         .readonly()
         .optional(),
+      walks: count.optional(),
       isProgressUnchecked: z.boolean().optional(),
     })
     .optional(),

@@ -11,7 +11,7 @@ import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, forkSimulation, scheduleInputs } from '../../simulation/simulation.ts';
 import { continueAtRandom } from '../from-script/random-continuation.ts';
 import { playScript, playToEvent, shareStartingPoint, type StartingPoint } from '../from-script/starting-point.ts';
-import { hasWalks, walkApplication } from '../from-script/walk/batch.ts';
+import { hasWalks, walkApplication, type WalkBatch } from '../from-script/walk/batch.ts';
 import { minimizeClicks } from '../shrink/clicks.ts';
 import { withKey, type PlainMapping } from '../shrink/document.ts';
 import { timeOf } from '../shrink/inline-clicks.ts';
@@ -73,9 +73,7 @@ function* searchForks(
     let run = withStart(play, (start) => continueAtRandom(start, seed, { strategy: 'episodes', properties: [] }));
     search.programs = mergeFindings([search.programs, run.programs]);
     if (run.violation === null && hasWalks(scenario, seed, run.events)) {
-      const batch = yield* walkApplication(play(), seed, { properties: [], runEvents: run.events });
-      search.programs = mergeFindings([search.programs, batch.programs]);
-      run = batch.failed ?? run;
+      run = (yield* walkSeed(search, play(), seed, run.events)) ?? run;
     }
 
     const { clicks, violation } = run;
@@ -99,6 +97,23 @@ function* searchForks(
     }
 
     search.found = replayClicks(start, fewest, violation);
+  }
+}
+
+/** Returns the walk that failed, if any. A batch takes seconds, so the progress follows each walk. */
+function* walkSeed(
+  search: FaultSearchProgress,
+  start: StartingPoint,
+  seed: number,
+  runEvents: number,
+): Generator<void, WalkBatch['failed']> {
+  const earlier = search.programs;
+  const walks = walkApplication(start, seed, { properties: [], runEvents });
+
+  for (let step = walks.next(); ; step = walks.next()) {
+    search.programs = mergeFindings([earlier, step.done === true ? step.value.programs : step.value]);
+    if (step.done === true) return step.value.failed;
+    yield;
   }
 }
 

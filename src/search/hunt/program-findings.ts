@@ -24,12 +24,16 @@ export interface ProgramFindings {
   readonly unmatched?: readonly { readonly key: string; readonly text: string | null }[] | undefined;
   /** Missing if some of the runs are from a saved hunt that didn't record them. */
   readonly writes?: readonly WritingLine[] | undefined;
+  /** The number of walks. Missing if there were none. */
+  readonly walks?: number | undefined;
   /** Whether the application could have stopped working without a violation. */
   readonly isProgressUnchecked?: boolean | undefined;
 }
 
 const UNCHECKED_PROGRESS =
   'Progress wasn\'t checked, so a deadlock would pass. To check it, wrap each piece of work in zk.measure(), or add an "eventually" condition.';
+
+const NO_WALKS = "The search ended before it had finished any walks, which combine faults at your program's lines.";
 
 /** The most lines about what a search didn't try. */
 const UNTRIED_LINES_MAX = 3;
@@ -44,6 +48,7 @@ export function mergeFindings(all: readonly (ProgramFindings | undefined)[]): Pr
     return inEach.includes(undefined) ? [] : (inEach.find((each) => each?.text !== null) ?? term);
   });
 
+  const walks = known.reduce((sum, each) => sum + (each.walks ?? 0), 0);
   return {
     unreached: first.unreached.filter((line) => known.every(({ unreached }) => unreached.includes(line))),
     warnings: known
@@ -51,6 +56,7 @@ export function mergeFindings(all: readonly (ProgramFindings | undefined)[]): Pr
       .filter(({ key }, i, list) => i === list.findIndex((each) => each.key === key)),
     ...(unmatched.length > 0 && { unmatched }),
     ...(known.every(({ writes }) => writes !== undefined) && { writes: sumWrites(known) }),
+    ...(walks > 0 && { walks }),
     ...(known.some((each) => each.isProgressUnchecked === true) && { isProgressUnchecked: true }),
   };
 }
@@ -79,15 +85,21 @@ export function describeFindings(findings: ProgramFindings | undefined, isClean:
   ];
 }
 
-/** Names the unreached assertions, and then the rarest writes that never lost their connection. */
-function describeUntried({ unreached, writes = [] }: ProgramFindings): string[] {
+/** Says if no walks ran, and names the unreached assertions and the rarest writes that never lost their connection. */
+function describeUntried({ unreached, writes, walks }: ProgramFindings): string[] {
   const assertions = `No run reached the ${unreached.length === 1 ? 'assertion' : 'assertions'} at ${joinWithAnd(unreached)}.`;
-  const undisturbed = writes
+  const undisturbed = (writes ?? [])
     .filter(({ hasLostConnection }) => !hasLostConnection)
     .toSorted((a, b) => a.times - b.times)
     .map(({ line, times }) => {
       const count = times === 1 ? 'once' : `${formatCount(times)} times`;
       return `${line} ran ${count}, and never lost its connection.`;
     });
-  return [...(unreached.length > 0 ? [assertions] : []), ...undisturbed].slice(0, UNTRIED_LINES_MAX);
+
+  const lines = [
+    ...(writes !== undefined && walks === undefined ? [NO_WALKS] : []),
+    ...(unreached.length > 0 ? [assertions] : []),
+    ...undisturbed,
+  ];
+  return lines.slice(0, UNTRIED_LINES_MAX);
 }

@@ -23,8 +23,12 @@ const SETTINGS: HuntSettings = {
 };
 
 const startOf = (text: string) => playScript(parseScenario(text, 'test'), {});
-const walk = (text: string) => runToCompletion(walkApplication(startOf(text), 16, { properties: [], runEvents: 0 }));
 const verbsOf = (clicks: readonly object[] = []) => clicks.map((click) => Object.keys(click)[1]);
+
+function walk(text: string) {
+  const walks = walkApplication(startOf(text), 16, { properties: [], runEvents: 0 });
+  for (let step = walks.next(); ; step = walks.next()) if (step.done === true) return step.value;
+}
 
 /** The reporter's write only does harm if it's late, and the monitor has lost touch meanwhile. */
 const LATE_WRITE = scenarioWith(
@@ -66,8 +70,38 @@ test('a chunk that has to stop finishes its first seed, and counts no seed whose
   expect(stopAfter(1)).toEqual(stopAfter(0));
 });
 
-test("the workbench's search walks too, and keeps only the faults that are needed", () => {
+test('a walk can hold a write until its rival has got further', () => {
+  const source = `export async function reporter(zk) {
+    zk.onCall(() => true);
+    await zk.create('/status', 'up').catch(() => {});
+    for (;;) {
+      await zk.sleep(1000);
+      const found = await zk.get('/status').catch(() => null);
+      const stat = found && (await zk.set('/status', 'up').catch(() => null));
+      zk.assert(!stat || stat.version < found.stat.version + 4, 'overwrote three marks');
+    }
+  }
+  export async function monitor(zk) {
+    for (;;) {
+      await zk.sleep(450);
+      await zk.call('reporter', 'ping', 200).catch(() => zk.set('/status', 'down').catch(() => {}));
+    }
+  }`;
+  const clients = ['reporter', 'monitor'].map((name) => ({ name, run: name, timeout: '6s', faults: [] }));
+
+  expect(verbsOf(walk(scenarioWith(source, { clients })).failed?.clicks)).toEqual([
+    'hold',
+    'cut',
+    'mend',
+    'release',
+    'recover',
+  ]);
+});
+
+test("the workbench's search walks too, counts each walk, and keeps only the faults that are needed", () => {
   const { search, steps } = startFaultSearch(parseScenario(LATE_WRITE, 'test'), {}, null, 16);
+  steps.next();
+  expect(search).toMatchObject({ tries: 0, programs: { walks: 1 } });
   runToCompletion(steps);
 
   expect(search.tries).toBe(1);
@@ -135,6 +169,7 @@ test('a miss names the rarest writes that never lost their connection, in at mos
   const findings = (...writes: [line: number, times: number, hasLostConnection?: boolean][]) => ({
     unreached: ['a.ts:9'],
     warnings: [],
+    walks: 1,
     writes: writes.map(([line, times, hasLostConnection = false]) => ({
       line: `a.ts:${line}`,
       times,
@@ -149,6 +184,11 @@ test('a miss names the rarest writes that never lost their connection, in at mos
     'a.ts:2 ran 7 times, and never lost its connection.',
   ]);
   expect(describeFindings(mergeFindings(both), false)).toEqual([]);
+  expect(describeFindings({ ...findings([1, 1], [2, 2]), walks: undefined }, true)).toEqual([
+    expect.stringContaining('before it had finished any walks'),
+    'No run reached the assertion at a.ts:9.',
+    'a.ts:1 ran once, and never lost its connection.',
+  ]);
   // A saved hunt's runs may have tried them.
   expect(describeFindings(mergeFindings([...both, { unreached: [], warnings: [] }]), true)).toEqual([]);
 });

@@ -11,7 +11,7 @@ import { completeClient } from './client-completion.ts';
 import { CodeEditor } from './code-editor.ts';
 import { editDraft, revertDraft, useDraft } from '../editor/draft.ts';
 import { placeMarks, withStepMark } from './line-marks.ts';
-import { findBug, replayWithEdits, showStatus, statusStore, stopSearching, verdictOf } from './run-edits.ts';
+import { findBug, replayWithEdits, showStatus, statusStore, verdictOf } from './run-edits.ts';
 import type { CodeMark } from '../../worker/code-marks.ts';
 import { CodeView, FileMenu, useFocusedFile } from './CodeView.tsx';
 import { HELPERS_FILE, HELPERS_SOURCE } from '../../../src/library/sandbox/package-files.ts';
@@ -131,9 +131,10 @@ function WaitingList({ marks, original, source }: WaitingListProps): ReactElemen
 }
 
 function FindBugButton(): ReactElement {
-  const isSearching = statusStore.use().stopSearch !== null;
+  const { search } = statusStore.use();
+  const isSearching = search !== null;
   return (
-    <Button icon={isSearching ? 'x' : 'find'} onPress={() => (isSearching ? stopSearching() : void findBug())}>
+    <Button icon={isSearching ? 'x' : 'find'} onPress={() => (isSearching ? search.giveUp() : void findBug())}>
       {isSearching ? CODE_TEXT.stop : CODE_TEXT.find}
     </Button>
   );

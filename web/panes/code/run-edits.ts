@@ -8,7 +8,7 @@ import { withOption } from '../../../src/scenario/programs/options.ts';
 import { createStore } from '../../browser/create-store.ts';
 import type { SourceError } from '../../protocol/assist.ts';
 import { pause, enqueuePaused, move } from '../../run/controller.ts';
-import { searchInWorkers, type FaultSearchEnd } from '../../run/fault-search-workers.ts';
+import { searchInWorkers, type FaultSearchEnd, type SearchProgress } from '../../run/fault-search-workers.ts';
 import { runJobInput } from '../../run/job-input.ts';
 import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
@@ -23,6 +23,12 @@ import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/
 import { clickOrigins, type State } from '../../store/state.ts';
 import { describeFindings, mergeFindings, type ProgramFindings } from '../../../src/search/hunt/program-findings.ts';
 
+interface RunningSearch {
+  readonly stop: () => void;
+  /** Stops it, and says what it has tried. */
+  readonly giveUp: () => void;
+}
+
 interface EditStatus {
   /** The run that the message and the error are about. */
   readonly run: State['run'];
@@ -30,7 +36,7 @@ interface EditStatus {
   readonly message: string;
   readonly error: SourceError | null;
   /** Null unless a search is running. */
-  readonly stopSearch: (() => void) | null;
+  readonly search: RunningSearch | null;
 }
 
 const RUNS_PER_SEARCH = 300;
@@ -40,7 +46,7 @@ export const statusStore = createStore<EditStatus>({
   verdict: 'fine',
   message: '',
   error: null,
-  stopSearch: null,
+  search: null,
 });
 
 /** Searching the same text again continues with new seeds. */
@@ -58,9 +64,9 @@ export function showStatus(message: string, error: SourceError | null = null): v
   statusStore.set({ run: getState().run, verdict: verdictOf(getState()), message, error });
 }
 
-export function stopSearching(message = ''): void {
-  statusStore.get().stopSearch?.();
-  statusStore.set({ stopSearch: null });
+function stopSearching(message = ''): void {
+  statusStore.get().search?.stop();
+  statusStore.set({ search: null });
   showStatus(message);
 }
 
@@ -135,36 +141,34 @@ export async function findBug(): Promise<void> {
 
   pause();
   const { run } = getState();
-  const earlierRuns = searched.text === text ? searched.runs : 0;
-  let runs = earlierRuns;
+  const earlier = searched.text === text ? searched : { runs: 0, programs: undefined };
+  let progress: SearchProgress = { tries: 0, isMinimizing: false };
+  const countRuns = (): number => earlier.runs + progress.tries;
+
+  const giveUp = (): void => {
+    if (progress.isMinimizing || progress.tries === 0) return stopSearching();
+
+    searched = { text, runs: countRuns(), programs: mergeFindings([earlier.programs, progress.programs]) };
+    stopSearching([CODE_TEXT.nothingFound(searched.runs), ...describeFindings(searched.programs, true)].join(' '));
+  };
+
+  const onProgress = (latest: SearchProgress): void => {
+    progress = latest;
+    if (run !== getState().run) return stopSearching();
+    if (latest.isMinimizing) return showStatus(CODE_TEXT.minimizing);
+    if (latest.tries >= RUNS_PER_SEARCH) return giveUp();
+    showStatus(CODE_TEXT.searching(latest.tries, RUNS_PER_SEARCH, latest.programs?.walks ?? 0));
+  };
+
   const onEnd = async ({ found, problem }: FaultSearchEnd): Promise<void> => {
     stopSearching(problem);
     if (found === null || run !== getState().run || !(await openEdited(draft, text, found.clicks, found.event))) return;
     await showOwnViolation();
-    showStatus(CODE_TEXT.found(runs));
+    showStatus(CODE_TEXT.found(countRuns()));
   };
 
-  const stopSearch = searchInWorkers(
-    {
-      ...runJobInput(getState()),
-      text,
-      seed: seedForEditedText(text),
-      clicks: [],
-      event: null,
-      first: earlierRuns + 1,
-    },
-    ({ tries, isMinimizing, programs }) => {
-      runs = earlierRuns + tries;
-      if (run !== getState().run) return stopSearching();
-      if (isMinimizing) return showStatus(CODE_TEXT.minimizing);
-      if (tries < RUNS_PER_SEARCH) return showStatus(CODE_TEXT.searching(runs));
-
-      searched = { text, runs, programs: mergeFindings(earlierRuns > 0 ? [searched.programs, programs] : [programs]) };
-      stopSearching([CODE_TEXT.nothingFound(runs), ...describeFindings(searched.programs, true)].join(' '));
-    },
-    (end) => void onEnd(end),
-  );
-
-  statusStore.set({ stopSearch });
-  showStatus(CODE_TEXT.searching(runs));
+  const input = { ...runJobInput(getState()), text, seed: seedForEditedText(text), clicks: [], event: null };
+  const stop = searchInWorkers({ ...input, first: earlier.runs + 1 }, onProgress, (end) => void onEnd(end));
+  statusStore.set({ search: { stop, giveUp } });
+  onProgress(progress);
 }

@@ -58,12 +58,12 @@ export function hasWalks({ document }: Scenario, seed: number, events: number): 
   return seed % every === offset && runsPrograms(document);
 }
 
-/** Yields after each walk. Nothing else should keep `start`, so that the batch's memory is freed with it. */
+/** Yields its findings after each walk. Nothing else should keep `start`, so that the batch's memory is freed with it. */
 export function* walkApplication(
   start: StartingPoint,
   seed: number,
   { properties, runEvents, shouldStop }: BatchOptions,
-): Generator<void, WalkBatch> {
+): Generator<WalkBatch['programs'], WalkBatch> {
   const eventsMax = Math.min(Math.max(BATCH_EVENTS.runs * runEvents, BATCH_EVENTS.min), BATCH_EVENTS.max);
   const batch: WalkBatch = { events: 0, faults: new Map(), programs: undefined, failed: null };
   const frontier = makeFrontier();
@@ -80,12 +80,13 @@ export function* walkApplication(
     countWalk(frontier, walk);
     batch.events += run.world.events - run.firstEvent;
     addTally(batch.faults, run.observations.faults);
-    batch.programs = mergeFindings([batch.programs, collectFindings(run, false)]);
+    const findings = collectFindings(run, false);
+    batch.programs = mergeFindings([batch.programs, findings && { ...findings, walks: 1 }]);
 
     const summary = isJudged ? summarizeRun(run, APPLICATION_STRATEGY) : null;
     if (summary !== null && summary.violation !== null) return { ...batch, failed: summary };
     if (frontier.walks >= BATCH_MAX.walks || batch.events >= eventsMax || shouldStop?.() === true) break;
-    yield;
+    yield batch.programs;
   }
 
   return batch;

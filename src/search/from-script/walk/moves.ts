@@ -24,8 +24,13 @@ export interface Move {
   /** Replaces the first fault if that has no effect. */
   readonly fallback?: ApplicationFault;
   readonly lastsMs: number;
-  /** Ends the faults early, just after another process writes one of `znodes`, or without any, writes unusually. */
-  readonly awaits?: { readonly rivalOf: ApplicationProcess; readonly znodes: readonly string[] };
+  /** Ends the faults early, after another process writes one of `znodes`, or without any, writes unusually. */
+  readonly awaits?: {
+    readonly rivalOf: ApplicationProcess;
+    readonly znodes: readonly string[];
+    /** The least time from that write to the end. */
+    readonly afterMs: number;
+  };
 }
 
 /** A single fault, and the unusual writes that followed it. */
@@ -49,9 +54,12 @@ const WEIGHTS = {
   pausedPair: { write: 0, call: 0, read: 1.5 },
 } satisfies Record<string, Weights>;
 const UNRELATED_PAIR_WEIGHT = 0.2;
+const LONG_PAIR_SHARE = 0.75;
 const ALL_LAGS_WEIGHT = 2;
 /** A client drops a connection that's silent for two thirds of its session timeout. */
 const UNNOTICED_SHARE = 0.6;
+/** Some harm needs the late write at once. Other harm needs the rival to get further, or its work to be seen. */
+const AFTER_WRITE_MS = { brief: 5, long: 1500 } as const;
 const RESTART_MS = 200;
 const TAKEOVER_MS = 1000;
 
@@ -78,7 +86,7 @@ export function listMoves(ensemble: Ensemble, moment: Moment, provocations: read
   const { process, kind } = moment;
   const shortMs = Math.floor(UNNOTICED_SHARE * process.sessionTimeoutMs);
   const longMs = expiryMs(ensemble, [process]) + TAKEOVER_MS;
-  const awaits = { rivalOf: process, znodes: [] };
+  const awaits = { rivalOf: process, znodes: [], afterMs: AFTER_WRITE_MS.brief };
   const make = (name: keyof typeof WEIGHTS, rest: Omit<Move, 'name' | 'weight'>): Move => ({
     name,
     weight: WEIGHTS[name][kind],
@@ -127,13 +135,19 @@ function listPairs(delay: Move, moment: Moment, provocations: readonly Provocati
     if (rivals.length === 0 || victim?.node === moment.process.node) return [];
 
     const isConflict = rivals.some((write) => touches(write, znodes));
-    return {
-      ...delay,
-      name: `${delay.name} + ${move.name}`,
-      weight: isConflict ? delay.weight : UNRELATED_PAIR_WEIGHT,
-      faults: [...delay.faults, ...move.faults],
-      ...(isConflict && awaits !== undefined && { awaits: { ...awaits, znodes } }),
-    };
+    const pair = { ...delay, name: `${delay.name} + ${move.name}`, faults: [...delay.faults, ...move.faults] };
+    if (!isConflict) return { ...pair, weight: UNRELATED_PAIR_WEIGHT };
+    if (awaits === undefined) return pair;
+
+    return [
+      { ...pair, awaits: { ...awaits, znodes } },
+      {
+        ...pair,
+        name: `${pair.name}, for long`,
+        weight: pair.weight * LONG_PAIR_SHARE,
+        awaits: { ...awaits, znodes, afterMs: AFTER_WRITE_MS.long },
+      },
+    ];
   });
 }
 

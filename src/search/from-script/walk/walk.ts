@@ -61,8 +61,8 @@ export interface Walk {
 
 /** A busy application's walk ends after this many events. */
 const WALK_EVENTS_MAX = 20_000;
-/** An awaited write ends a move after at least the first time, and at most the sum. */
-const AFTER_WRITE_MS = { min: 5, spread: 1000 } as const;
+/** How much later than its `afterMs` an awaited write may end a move. */
+const AFTER_WRITE_SPREAD_MS = 1000;
 
 export function firstFork({ simulation }: StartingPoint): Fork {
   return { simulation, clicks: [], lines: new Map(), causes: new Map(), repairs: [], depth: 0, progressAt: null };
@@ -171,8 +171,9 @@ function hastenRepairs(walk: Walk, write: FinishedWrite): void {
   };
   if (!walk.repairs.some(isAwaited)) return;
 
-  const soon = walk.run.world.now + 1000 * (AFTER_WRITE_MS.min + drawLogUniform(below, AFTER_WRITE_MS.spread));
-  walk.repairs = walk.repairs.map((repair) =>
-    isAwaited(repair) ? { ...repair, at: Math.min(repair.at, soon), awaits: undefined } : repair,
-  );
+  const soon = walk.run.world.now + 1000 * drawLogUniform(below, AFTER_WRITE_SPREAD_MS);
+  walk.repairs = walk.repairs.map((repair) => {
+    if (repair.awaits === undefined || !isAwaited(repair)) return repair;
+    return { ...repair, at: Math.min(repair.at, soon + 1000 * repair.awaits.afterMs), awaits: undefined };
+  });
 }
