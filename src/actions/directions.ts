@@ -34,7 +34,7 @@ export function validateDirections(texts: readonly string[]): string | null {
   const strange = splitLinks(texts).find((text) => parseDirection(text) === null);
   return strange === undefined
     ? null
-    : `"${strange}" isn't a link. Write two names with an arrow between them, such as s1 > s2 or s1 <> s2`;
+    : `"${strange}" isn't a link. Write two names with an arrow between them, such as s1 > s2, s1 <> s2, or s1 <> all`;
 }
 
 /** Lists the directions as pairs of nodes. `<>` gives two. */

@@ -70,6 +70,10 @@ export function checkKnownName(what: string, name: string, known: readonly strin
     fail(scope, `"${scope.path.at(-1)}" is for clients. To cut off a server, use "isolate"`, { key: 'isolate' });
   }
 
+  if (what === 'client' && (isServer || name === 'all') && scope.path.at(-1) === 'let-back') {
+    fail(scope, '"let-back" needs a client. To restore every link, use "heal"', { key: 'heal', value: 'all' });
+  }
+
   const better = nearestName(name, known);
   fail(
     scope,
@@ -118,6 +122,10 @@ function failForNoServers(text: string, scope: Scope): never {
   const verb = String(scope.path.at(-1));
   if (parseDuration(time) !== null && takesFor(verb)) {
     fail(scope, '"for" is a key of its own', { key: verb, value: who, beside: { for: time } });
+  }
+
+  if (verb === 'isolate' && text.includes('>')) {
+    fail(scope, '"isolate" blocks all of a server\'s links. For one link, use "cut"', { key: 'cut' });
   }
 
   const [, client = ''] = /^(?:the )?server of (\S+)$/.exec(text) ?? /^(\S+)['’]s server$/.exec(text) ?? [];

@@ -44,6 +44,13 @@ test.each([
   ['open: alice', 'kill: alice', 'start: alice'],
   ['start: alice', 'pause: alice', 'resume: alice'],
   ['start: alice', 'kill: s2', 'kill: alice'],
+  ['start: s1', 'isolate: s1', 'heal: all'],
+  ['resume: s1', 'partition: [[s1]]', 'heal: all'],
+  ['start: s1', 'isolate: s2', 'restart: s1'],
+  ['start: alice', 'cut-off: alice', 'heal: all'],
+  ['start: alice', 'cut: alice <> s1', 'kill: alice'],
+  ['let-back: alice', 'kill: alice', 'start: alice'],
+  ['let-back: alice', 'pause: alice', 'resume: alice'],
   ['move: { client: alice, to: s1 }', 'alice: close', 'open: alice'],
 ])('"%s" after "%s" points to "%s", which works', (line, fault, remedy) => {
   const perform = startEnsemble();
@@ -67,4 +74,13 @@ test("a script's warning names the process that its line left paused", () => {
 
 test('restarting a client points to kill and start', () => {
   expect(() => open('[{ restart: alice }]')).toThrow('use "kill: alice" and then "start: alice"');
+});
+
+test.each([
+  ['let-back: s1', 'For example: heal: all'],
+  ['let-back: all', 'For example: heal: all'],
+  ['mend: all', 'use "heal: all"'],
+  ['isolate: s1 > s2', 'For example: cut: s1 > s2'],
+])('the refusal of "%s" points to the verb for it', (line, advice) => {
+  expect(() => open(`[{ ${line} }]`)).toThrow(advice);
 });

@@ -16,7 +16,8 @@ export const mendVerb = defineActionVerb({
   damagesDisk: false,
   affectsSessions: true,
   endpointRefs: directionEndpoints,
-  validate: validateDirections,
+  validate: (texts) =>
+    texts.includes('all') ? '"mend" needs links. To restore them all, use "heal: all"' : validateDirections(texts),
   actions: (texts, scene) => parseDirections(texts, scene),
   toScriptValue: ({ from, to }, nameOf) => `${nameOf(from)} > ${nameOf(to)}`,
   act: (world, { from, to }) => setBlocked(world, from, to, false),

@@ -22,6 +22,8 @@ export function describeRemedy(remedy: Remedy, w: NameLookup, quote = (line: str
       return `${name}'s session has ended. To open a new one, use ${line}`;
     case 'add':
       return `${name} was removed. To replace it, use ${quote('add: NAME')} with a new name`;
+    case 'heal':
+      return `${name} is running, but it's cut off. To restore the network, use ${quote('heal: all')}`;
     case 'unstall': {
       const thread = threadNameOf(remedy.kind);
       return `${name}'s ${thread} is stalled. To resume it, use ${quote(`unstall: { server: ${name}, thread: ${thread} }`)}`;
