@@ -10,6 +10,7 @@ import { returnTo } from './branches.ts';
 import { showCounterpart, switchBugs } from './bug-toggle.ts';
 import { endLesson, halt, move, send } from './controller.ts';
 import { UNPLAYED, beatStart, isAutomaticBeat } from './first-beat.ts';
+import { reopenStep, saveFollowingStep, saveLatestStep } from './left-steps.ts';
 import { hasBeatStart, type StepAddress } from './lesson-progress.ts';
 import { loadRun, reloadShownRun } from './load-run.ts';
 import { hasStayed, showPage } from './navigate.ts';
@@ -95,6 +96,9 @@ export async function nextBeat(turn: Turn): Promise<void> {
     return showAsLeft(turn, following, {});
   }
 
+  if (progress.isReopened === true && (await reopenStep(turn, progress.beat + 1))) return;
+  if (progress.isSkipping !== true) await saveLatestStep(turn, progress);
+
   const previous = progress.isSkipping === true ? undefined : left;
   const event = beat.rewind === null ? undefined : progress.begun[beat.rewind - 1]?.event;
 
@@ -134,8 +138,14 @@ export async function previousBeat(turn: Turn): Promise<void> {
   const progress = getState().lessonProgress;
   if (progress === null || progress.beat === 0) return;
 
+  await halt(turn);
+  await endReplay(turn);
+  await saveFollowingStep(turn, progress);
+
   const { previous } = progress;
   if (previous === undefined) {
+    if (await reopenStep(turn, progress.beat - 1)) return;
+
     await returnToBeat(turn, 1);
     const step = currentStep(getState());
     if (step === undefined || !isAutomaticBeat(step)) return;

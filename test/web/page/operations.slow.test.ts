@@ -246,6 +246,46 @@ test.for(['pitfalls/sequence-number-as-token', 'lessons/03-did-it-happen', 'less
   },
 );
 
+test.for(['pitfalls/sequence-number-as-token', 'lessons/05-two-crowns', 'lessons/12-the-day-they-forgot'])(
+  'after a reload, Back and Next show each step of %s as the reader left it',
+  async (id) => {
+    const before = await openPage(`#s=${id}`);
+    await finishStep(before);
+    const left = [lessonStateOf(before)];
+    while (left.length < before.getState().run!.beats.length) {
+      void before.enqueue(before.nextBeat);
+      await before.settle();
+      await finishStep(before);
+      left.push(lessonStateOf(before));
+    }
+
+    const page = await openPage(before.location.hash, { entry: before.history.state });
+    for (const expected of left.toReversed().slice(1)) {
+      void page.enqueue(page.previousBeat);
+      await page.settle();
+      expect(lessonStateOf(page)).toEqual(expected);
+    }
+
+    for (const expected of left.slice(1)) {
+      void page.enqueue(page.nextBeat);
+      await page.settle();
+      expect(lessonStateOf(page)).toEqual(expected);
+    }
+  },
+);
+
+test("a shared link doesn't carry its author's earlier answers", async () => {
+  const author = await openPage('#s=lessons/05-two-crowns&step=3');
+  await finishStep(author);
+  void author.enqueue(author.nextBeat);
+  await author.settle();
+
+  const page = await openPage(author.location.hash);
+  void page.enqueue(page.previousBeat);
+  await page.settle();
+  expect(lessonStateOf(page)).toMatchObject({ beat: 2, phase: 'told', answer: -1 });
+});
+
 const LESSON_EXITS: Record<string, (page: VirtualPage) => unknown> = {
   'its own button': (page) => page.enqueue(page.leaveLesson),
   "the site's header": (page) => page.openWorkbench(),

@@ -16,6 +16,8 @@ export interface PageOptions {
   readonly server?: { file: FollowedFile; served: string };
   /** The tab's storage, if the page is reloaded. */
   readonly session?: Record<string, string>;
+  /** The state of the history entry, if the page is reloaded. */
+  readonly entry?: unknown;
 }
 
 export type VirtualPage = ReturnType<typeof startPage>;
@@ -50,11 +52,11 @@ export function startPage(hash: string, options: PageOptions = {}) {
     },
   };
 
-  const setAddress = (_state: unknown, _title: string, address: string) => (location.hash = address);
+  const history = historyOf(location, options.entry);
   const load = moduleLoader(shared, {
     ...timeGlobals(clock, options),
     location,
-    history: { pushState: setAddress, replaceState: setAddress },
+    history,
     document: {
       querySelector: () => null,
       getElementById: () => (options.server === undefined ? null : { getAttribute: () => 'scenario' }),
@@ -77,6 +79,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
   return {
     ...modules,
     location,
+    history,
     options,
     worker,
     pass: (ms: number) => clock.pass(ms),
@@ -94,6 +97,21 @@ export async function openPage(hash: string, options?: PageOptions): Promise<Vir
   const page = startPage(hash, options);
   await page.settle();
   return page;
+}
+
+function historyOf(location: { hash: string }, state: unknown = null) {
+  return {
+    state,
+    length: 1,
+    replaceState(next: unknown, _title: string, address = location.hash): void {
+      this.state = next;
+      location.hash = address;
+    },
+    pushState(next: unknown, title: string, address: string): void {
+      this.length += 1;
+      this.replaceState(next, title, address);
+    },
+  };
 }
 
 function timeGlobals(clock: VirtualClock, { reducesMotion = false, session }: PageOptions) {
