@@ -1,4 +1,5 @@
 /** Keeps the address bar in step with the shown run, without overwriting an address that the user has typed. */
+import type { RunLink } from '../../src/scenario/link.ts';
 import { routeOf } from '../store/route.ts';
 import { getState } from '../store/store.ts';
 import { currentLink } from './current-link.ts';
@@ -70,9 +71,13 @@ export async function writeAddressNow(isOnTheWay?: boolean): Promise<void> {
   const { run, phase } = getState();
   if (phase !== 'ready') return;
 
+  const fragment = await formatAddress(() => currentLink(isOnTheWay));
+  if (getState().phase === 'ready' && getState().run === run) replaceFragment(fragment);
+}
+
+/** Returns the fragment for a link, which is read only once the code for that has loaded. */
+export async function formatAddress(readLink: () => RunLink): Promise<string> {
   const { writeFragment } = await import('../../src/scenario/share/fragment.ts');
-  const fragment = await writeFragment(currentLink(isOnTheWay));
-  if (getState().phase === 'ready' && getState().run === run) {
-    replaceFragment(fragment.length > CHARACTERS_MAX ? '#' : fragment);
-  }
+  const fragment = await writeFragment(readLink());
+  return fragment.length > CHARACTERS_MAX ? '#' : fragment;
 }

@@ -4,14 +4,15 @@ import { EMBEDDED } from '../store/embed.ts';
 import { PAUSED } from '../store/playback.ts';
 import { currentPosition, type LeftBeat, type LessonProgress } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
-import { pushHistoryEntry, writeAddressNow } from './address-bar.ts';
+import { formatAddress, pushHistoryEntry, replaceFragment, writeAddressNow } from './address-bar.ts';
 import { SOLVED_BY_READER, beginBeat, changeProgress, describeBeat, endBeat, playBeat, setUpBeat } from './beat.ts';
 import { returnTo } from './branches.ts';
 import { showCounterpart, switchBugs } from './bug-toggle.ts';
 import { endLesson, halt, move, send } from './controller.ts';
+import { currentLink } from './current-link.ts';
 import { UNPLAYED, beatStart, isAutomaticBeat } from './first-beat.ts';
 import { reopenStep, saveFollowingStep, saveLatestStep } from './left-steps.ts';
-import { hasBeatStart, type StepAddress } from './lesson-progress.ts';
+import { formatLessonProgress, hasBeatStart, type StepAddress } from './lesson-progress.ts';
 import { loadRun, reloadShownRun } from './load-run.ts';
 import { hasStayed, showPage } from './navigate.ts';
 import { dismiss } from './notify.ts';
@@ -63,9 +64,14 @@ export async function leaveLesson(turn: Turn): Promise<void> {
   dismiss('act');
   await halt(turn);
   await writeAddressNow(false);
+  const address = await formatAddress(() => ({ ...currentLink(false), lesson: formatLessonProgress(null) }));
+  turn.signal.throwIfAborted();
   if (!hasStayed(requested)) return;
 
+  // The entry must exist before the workbench appears, or an early Back would skip the lesson.
   pushHistoryEntry();
+  replaceFragment(address);
+
   const showsServers = getState().stage.application !== null && currentStep(getState())?.figure !== 'clients';
   update((draft) => void (draft.showsServers = showsServers));
   endLesson();

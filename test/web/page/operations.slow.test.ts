@@ -286,6 +286,20 @@ test("a shared link doesn't carry its author's earlier answers", async () => {
   expect(lessonStateOf(page)).toMatchObject({ beat: 2, phase: 'told', answer: -1 });
 });
 
+test.for(['lessons/05-two-crowns', 'pitfalls/wiping-a-voter'])(
+  'the workbench has its own history entry as soon as it replaces %s',
+  async (id) => {
+    const page = await openPage(`#s=${id}&step=3`, SLOW);
+    void page.enqueue(page.leaveLesson);
+    while (page.getState().lessonProgress !== null) await page.pass(10);
+    expect(page.history.length).toBe(2);
+    expect(page.location.hash).toContain('step=left');
+
+    await page.settle();
+    expect(page.history.length).toBe(2);
+  },
+);
+
 const LESSON_EXITS: Record<string, (page: VirtualPage) => unknown> = {
   'its own button': (page) => page.enqueue(page.leaveLesson),
   "the site's header": (page) => page.openWorkbench(),
