@@ -45,8 +45,8 @@ beats:
     until: bob got 0 from get
   - say: >
       Carol has taken over the lock.
-      Bob was slow, and his session expired. Carol has token 1, and has read 0 seats too, without sending it.
-      Bob will reconnect and write with token 0, and then Carol with token 1.
+      Bob's session expired. Both have read 0 from /seats. Their reads carried no token, so /token is still 0.
+      Bob will reconnect and write with token 0, and then Carol will write with token 1.
     show: [bob, carol]
     panes: [znodes]
     setup: { until: carol got 0 from get }
