@@ -55,6 +55,25 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
+  test.for([
+    ['#lessons', GUIDE_TEXT.course],
+    ['#recap', GUIDE_TEXT.backToRecap],
+  ] as const)("a pitfall's link back returns to the reader's place on %s", async ([address, name]) => {
+    const page = await open(address, { reducedMotion: 'reduce' });
+    const scrollTop = () => page.evaluate(() => document.querySelector('main')?.scrollTop);
+    const pitfall = page.locator('main a[href*="pitfalls/"]').last();
+    await pitfall.evaluate((link) => link.scrollIntoView({ block: 'end' }));
+    await pitfall.hover();
+    const place = await scrollTop();
+    expect(place).toBeGreaterThan(0);
+
+    await pitfall.click();
+    await lesson(page).getByRole('link', { name }).waitFor();
+    await page.reload();
+    await lesson(page).getByRole('link', { name }).click();
+    await expect.poll(scrollTop).toBe(place);
+  });
+
   test("a pitfall's way back fits the way in", async () => {
     const page = await open('#recap', { reducedMotion: 'reduce' });
     await page.getByRole('link', { name: 'Expecting a watch after NONODE' }).click();

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
+import { BackLink } from '../../site/BackLink.tsx';
 import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../text/bugs.ts';
@@ -36,7 +37,8 @@ function BugArticle({ bug }: { readonly bug: CatalogBug }): ReactElement {
   return (
     <article className="site-page bug-page">
       <nav className="bug-crumbs" aria-label={BUG_PAGE_TEXT.breadcrumb}>
-        <a href={addressOf('bugs')}>{BUGS_PAGE_TEXT.title}</a> / <span>{BUG_CATEGORY_TEXT[category].name}</span> /{' '}
+        <BackLink href={addressOf('bugs')}>{BUGS_PAGE_TEXT.title}</BackLink> /{' '}
+        <span>{BUG_CATEGORY_TEXT[category].name}</span> /{' '}
         {ticket === undefined ? <span>{id}</span> : <IssueLink id={ticket} />}
       </nav>
       <h1 className="display">{title}</h1>

@@ -1,6 +1,7 @@
 /** Course labs: the syllabus, or the lab that the address names. */
 import { useEffect, type ReactElement } from 'react';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
+import { BackLink } from '../../site/BackLink.tsx';
 import { saveLabVisit } from '../../store/course.ts';
 import { addressOf } from '../../store/route.ts';
 import { getState } from '../../store/store.ts';
@@ -51,9 +52,9 @@ function LabHeader({ lab }: { readonly lab: LoadedLab }): ReactElement {
   return (
     <header className="lab-header">
       {listLabs().some((other) => other !== lab) && (
-        <a className="link" href={addressOf('labs')}>
+        <BackLink className="link" href={addressOf('labs')}>
           {LABS_TEXT.all}
-        </a>
+        </BackLink>
       )}
       <h1>{LABS_TEXT.heading(lab.number, lab.title)}</h1>
     </header>

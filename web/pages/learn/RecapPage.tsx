@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import { labsOf, lessonNumber } from '../../../src/lab/course.ts';
 import { Icon } from '../../browser/icons.tsx';
+import { BackLink } from '../../site/BackLink.tsx';
 import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { currentCourse } from '../../store/site-course.ts';
@@ -33,9 +34,9 @@ export function RecapPage(): ReactElement {
           <h1 className="display">{RECAP_TEXT.title}</h1>
           <p className="lede">{isComplete ? RECAP_TEXT.lede : RECAP_TEXT.shortLede}</p>
         </div>
-        <a className="btn big" href={addressOf('learn')}>
+        <BackLink className="btn big" href={addressOf('learn')}>
           {GUIDE_TEXT.course}
-        </a>
+        </BackLink>
       </div>
       <ol
         className="recap-argument"

@@ -4,6 +4,7 @@ import { KIND_SUMMARIES } from '../../../src/practice/kinds.ts';
 import { findMisconception, isRight, type Problem } from '../../../src/practice/problem.ts';
 import { takeFocus } from '../../browser/focus.ts';
 import { Icon } from '../../browser/icons.tsx';
+import { BackLink } from '../../site/BackLink.tsx';
 import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { PRACTICE_TEXT } from '../../text/practice.ts';
@@ -45,9 +46,9 @@ export function ProblemView({ problem, title, number, address, next }: Props): R
     <form className="practice" onSubmit={check}>
       <div className="practice-setup">
         <p className="practice-head">
-          <a className="link" href={addressOf('practice')}>
+          <BackLink className="link" href={addressOf('practice')}>
             {PRACTICE_TEXT.title}
-          </a>
+          </BackLink>
           <b className="gap">{title}</b>
           <span className="muted">{PRACTICE_TEXT.number(number)}</span>
         </p>

@@ -5,6 +5,7 @@ import { copyText } from '../../browser/clipboard.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { builtInExperiments } from '../../run/open-experiment.ts';
+import { BackLink } from '../../site/BackLink.tsx';
 import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { COPIED_LABEL } from '../../text/page.ts';
@@ -82,9 +83,9 @@ interface HeadingProps {
 function Heading({ title, text, children }: HeadingProps): ReactElement {
   return (
     <>
-      <a className="experiment-back" href={addressOf('experiments')}>
+      <BackLink className="experiment-back" href={addressOf('experiments')}>
         <Icon name="left" size={12} /> {EXPERIMENT_TEXT.back}
-      </a>
+      </BackLink>
       <div className="experiment-head">
         <div>
           <h1 className="display">{title || EXPERIMENT_TEXT.untitled}</h1>

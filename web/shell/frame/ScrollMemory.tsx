@@ -1,9 +1,11 @@
-/** Returns a page to the reader's place after Back, Forward, or a reload. Browsers do that only for the window. */
+/**
+ * Returns a page to the reader's place after Back, Forward, a reload, or a link back. Browsers do that only for the
+ * window.
+ */
 import { useEffect } from 'react';
-import { readEntry, writeEntry } from '../../browser/history-entry.ts';
+import { saveScrollPlace, takeScrollPlace } from '../../site/scroll-place.ts';
 import { useStore } from '../../store/store.ts';
 
-const FIELD = 'scrollTop';
 const SAVE_DELAY_MS = 200;
 const READER_EVENTS = ['wheel', 'pointerdown', 'keydown'];
 
@@ -26,8 +28,8 @@ export function ScrollMemory(): null {
 
 /** A page may still be growing, so this keeps trying until the place exists or the reader takes over. */
 function restorePlace(main: HTMLElement, signal: AbortSignal): Promise<void> {
-  const top = readEntry(FIELD);
-  if (typeof top !== 'number') return Promise.resolve();
+  const top = takeScrollPlace();
+  if (top === null) return Promise.resolve();
 
   return new Promise((resolve) => {
     const stop = (): void => {
@@ -50,7 +52,7 @@ function restorePlace(main: HTMLElement, signal: AbortSignal): Promise<void> {
 
 function trackPlace(main: HTMLElement, signal: AbortSignal): void {
   let timer = 0;
-  const save = (): void => writeEntry(FIELD, main.scrollTop);
+  const save = (): void => saveScrollPlace(main.scrollTop);
   const saveSoon = (): void => {
     const address = location.hash;
     clearTimeout(timer);

@@ -6,6 +6,7 @@ import type { RunInfo } from '../../../protocol/protocol.ts';
 import { SOLVED_BY_READER, beginBeat, endBeat } from '../../../run/beat.ts';
 import { nextBeat, previousBeat, returnToBeat, showSolution, pressInBeat } from '../../../run/lesson.ts';
 import { enqueue, type Operation } from '../../../run/queue.ts';
+import { BackLink } from '../../../site/BackLink.tsx';
 import { saveLessonVisit, saveStep } from '../../../store/course.ts';
 import { saveChallenge } from '../../../store/stored-steps.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
@@ -135,18 +136,18 @@ function LessonHead({ progress, run, id, share }: HeadProps): ReactElement {
 function CourseLink({ id }: { readonly id: string | null }): ReactElement {
   const number = lessonNumber(currentCourse(), id);
   return (
-    <a className="link muted" href={addressOf('learn')}>
+    <BackLink className="link muted" href={addressOf('learn')}>
       {number === 0 ? GUIDE_TEXT.course : GUIDE_TEXT.numbered(number)}
-    </a>
+    </BackLink>
   );
 }
 
 function OriginLink({ id, className }: { readonly id: string | null; readonly className: string }): ReactElement {
   const { address, label } = readPitfallOrigin(id);
   return (
-    <a className={className} href={address}>
+    <BackLink className={className} href={address}>
       {label}
-    </a>
+    </BackLink>
   );
 }
 
