@@ -109,6 +109,24 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(async () => (await topOf(stat)) - (await topOf(page.locator('.zk-lines')))).toBeGreaterThan(-1);
   });
 
+  test.for(['leading-until-disconnected', 'watching-your-own-znode', 'token-on-writes-only'])(
+    'a phone shows the explanation of %s below the stage, and the whole bottom bar',
+    async (name) => {
+      const viewport = { width: 390, height: 844 };
+      const page = await open(`#s=pitfalls/${name}&step=2-end`, { reducedMotion: 'reduce', viewport });
+      const edgesOf = async (selector: string) => {
+        const { y, height } = (await page.locator(selector).boundingBox())!;
+        return { top: y, bottom: y + height };
+      };
+
+      await page.locator('.lesson-feedback').waitFor();
+      await expect.poll(async () => (await edgesOf('.lesson-foot')).bottom).toBeLessThan(viewport.height + 1);
+      const outcome = await edgesOf('.lesson-outcome');
+      expect(outcome.top).toBeGreaterThanOrEqual((await edgesOf('.lesson-stage')).bottom);
+      expect(outcome.bottom).toBeLessThanOrEqual((await edgesOf('.lesson-actions')).top);
+    },
+  );
+
   test('a link to the longest checklist shows the whole clock on a short screen', async () => {
     const page = await open('#s=lessons/06-a-fourth-for-free&seed=1&step=7', {
       reducedMotion: 'reduce',

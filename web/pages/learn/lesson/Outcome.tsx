@@ -15,7 +15,7 @@ import { smartQuotes, type LessonStepProps } from './step.ts';
 
 const StepExperiment = lazy(async () => ({ default: (await import('./StepExperiment.tsx')).StepExperiment }));
 
-/** On a phone, scrolling to the outcome takes the stage out of view, so the run's last picture stays this long first. */
+/** On a phone, scrolling to the outcome may take the stage out of view, so the run's last picture stays this long first. */
 const LINGER_MS = 1200;
 
 /** The last step's pitfall is left to the lesson's own list, which follows. */
@@ -24,19 +24,20 @@ export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { read
   const isDone = progress.phase === 'over' || beat.isStill;
   const hasOutcome =
     progress.phase === 'over' || progress.phase === 'astray' || isChallengeLost({ lessonProgress: progress });
-  const delayMs = useStore(({ isNarrow }) => (isNarrow && progress.phase === 'over' ? LINGER_MS : 0));
+  const mayLinger = useStore(({ isNarrow }) => isNarrow && progress.phase === 'over');
   useEffect(() => {
     const element = box.current;
     if (!hasOutcome || element === null) return undefined;
 
     // An experiment's plot arrives after the text.
-    const observer = new ResizeObserver(() => element.scrollIntoView({ block: 'nearest' }));
+    const observer = new ResizeObserver(() => revealOutcome(element));
+    const delayMs = mayLinger && pinnedStageHeight(element) === 0 ? LINGER_MS : 0;
     const timer = setTimeout(() => observer.observe(element), delayMs);
     return () => {
       clearTimeout(timer);
       observer.disconnect();
     };
-  }, [hasOutcome, delayMs]);
+  }, [hasOutcome, mayLinger]);
 
   return (
     <div ref={box} className="lesson-outcome">
@@ -52,6 +53,22 @@ export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { read
       )}
     </div>
   );
+}
+
+/** An outcome that's too long for the room below the stage is read from its start. */
+function revealOutcome(outcome: HTMLElement): void {
+  outcome.style.scrollMarginTop = `${pinnedStageHeight(outcome)}px`;
+  outcome.scrollIntoView({ block: 'nearest' });
+}
+
+/** Returns the height of a stage that stays above the text while that scrolls; 0 for any other stage. */
+function pinnedStageHeight(outcome: HTMLElement): number {
+  const stage = outcome.closest('.lesson-page')?.querySelector('.lesson-stage') ?? null;
+  if (stage === null || getComputedStyle(stage).position !== 'sticky') return 0;
+
+  const { left, height } = stage.getBoundingClientRect();
+  const isBesideText = left >= outcome.getBoundingClientRect().right;
+  return isBesideText ? 0 : height;
 }
 
 function Verdict({ progress: { phase, answer, right, begun, verdict }, beat }: LessonStepProps): ReactElement | null {
