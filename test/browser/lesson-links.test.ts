@@ -143,7 +143,7 @@ suite('browser', findChromium(), (chromium) => {
     ['07-lightning', 'The storm isn’t over.'],
     ['12-the-day-they-forgot', 'The fix: save the log first.'],
   ] as const)(
-    'Back after a reload in the challenge of %s shows the run of the step before',
+    'Back from a link to the challenge of %s shows the run of the step before',
     async ([name, heading]) => {
       const page = await open(`#s=lessons/${name}&seed=1&step=6`, { reducedMotion: 'reduce' });
       const goBack = async (): Promise<unknown> => {
@@ -164,6 +164,9 @@ suite('browser', findChromium(), (chromium) => {
       await press(page, GUIDE_TEXT.guess);
       await press(page, GUIDE_TEXT.next);
       await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+
+      // Someone else who opens the link has none of the steps that the history entry keeps.
+      await page.evaluate(() => history.replaceState(null, ''));
       await page.reload();
       expect(await goBack()).toEqual(expected);
     },
