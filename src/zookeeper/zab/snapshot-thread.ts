@@ -4,13 +4,16 @@
  *
  * The database may be cleared during the walk. ZooKeeper's thread then finishes the old DataTree. Here that tree is
  * gone, so the thread gives up and leaves its file without a seal. To go on would mix two trees.
+ *
+ * A purge may delete the file during the walk. ZooKeeper's thread then writes the rest to its open file, which nobody
+ * can read anymore, so here the thread just ends.
  */
 
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
 import type { ZabContext } from './context.ts';
-import { beginTakeSnapshot, isSnapshotItem, stepTakeSnapshot } from './snapshot-file.ts';
+import { beginTakeSnapshot, isSnapshotItem, stepTakeSnapshot, type SnapshotItem } from './snapshot-file.ts';
 import { ownSyncInstance } from './sync-thread.ts';
 
 export function stepSnapshotThread(ctx: ZabContext, input: Item): void {
@@ -23,9 +26,14 @@ export function stepSnapshotThread(ctx: ZabContext, input: Item): void {
   }
 
   assert(isSnapshotItem(input), () => `the SnapshotThread got ${input.type}`);
-  const hasLostTree =
-    input.type !== 'snapshot-taken' && !peek(ctx.parts, ctx.refs.database).walkers.includes(ctx.thread.id);
-  if (hasLostTree || stepTakeSnapshot(ctx, input)) end(ctx);
+  if (isAbandoned(ctx, input) || stepTakeSnapshot(ctx, input)) end(ctx);
+}
+
+function isAbandoned(ctx: ZabContext, item: SnapshotItem): boolean {
+  if (item.type === 'snapshot-taken') return false;
+
+  const hasTree = peek(ctx.parts, ctx.refs.database).walkers.includes(ctx.thread.id);
+  return !hasTree || !ctx.disk.exists(item.file);
 }
 
 function begin(ctx: ZabContext): void {
