@@ -16,8 +16,7 @@ export const REPORT_TEXT = {
   narration: 'Timeline',
   viewModel: 'Space-time diagram',
   scenario: 'Scenario',
-  again:
-    'Save the scenario to a file. Then `zablab replay FILE` runs it again, and `zablab explain FILE` shows where it diverges from a run with the fix.',
+  again: 'Save the scenario to a file. Then `zablab replay FILE` runs it again, and `zablab explain FILE` explains it.',
   violationMark: (property: string): string => `${property} violated`,
   sends: (title: string, to: string): string => `sends ${title} to ${to}`,
   gets: (title: string, from: string): string => `receives ${title} from ${from}`,

@@ -353,3 +353,19 @@ test('Markdown quotes the line that failed as a block of code', () => {
     ['   Line 2 of app.ts:', '', '   ```js', `   ${line}`, '   ```'].join('\n'),
   );
 });
+
+test.for([
+  ['all > app', '5 links from s1, s2, s3, and 2 more to app are cut'],
+  ['all <> app', '5 links between app and s1, s2, s3, and 2 more are cut'],
+] as const)('a lost write names the ends of "%s", and when its error arrives', ([cut, told]) => {
+  const source = `export async function app(zk) {
+    await zk.sleep(2000 - zk.now);
+    zk.report({ ready: true });
+    await zk.create('/job');
+  }`;
+  const script = [{ until: 'app reports ready true' }, { until: '/job exists on leader' }, { cut }, { wait: '5s' }];
+  const steps = stepsOf(source, { ensemble: { servers: 5 }, script });
+
+  expect(steps.map(({ title }) => title)).toContain(told);
+  expect(steps.find(({ title }) => title.includes('create /job'))?.text).toMatch(/app only gets this result at [34]\./);
+});

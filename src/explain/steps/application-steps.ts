@@ -70,12 +70,19 @@ export function explainApplication(
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
 
-  const steps = selectSteps(evidence, candidates, counted);
+  const holds = findings.hits.filter(
+    ({ call }) => findHold(call) !== undefined && candidates.some((each) => each.call === call.id),
+  );
+  const steps = selectSteps(
+    evidence,
+    [...candidates, ...holds.map(({ fault }) => faultStep(evidence, fault))],
+    counted,
+  );
 
   const failed = withFailedLine(evidence, last);
   const sentences = [
     ...(item === null ? [] : missingSentences(item)),
-    ...untoldFaultSentences(replayed, steps),
+    ...untoldFaultSentences(replayed, steps, holds),
     ...failed.sentences,
   ];
 
@@ -83,11 +90,21 @@ export function explainApplication(
 }
 
 /** A fault can be needed without hitting any of the steps' calls, such as by changing their timing. */
-function untoldFaultSentences(evidence: ViolationEvidence, steps: readonly StepCandidate[]): string[] {
+function untoldFaultSentences(
+  evidence: ViolationEvidence,
+  steps: readonly StepCandidate[],
+  holds: readonly FaultHit[],
+): string[] {
+  // A held call's own step says that it was held.
+  const toldHolds = holds.filter(
+    ({ call, fault }) => fault.role === 'timing' && steps.some((step) => step.call === call.id),
+  );
+  const told = [...steps, ...toldHolds.map(({ fault }) => fault)].map(({ event }) => event);
+
   const faults = describeFaults(evidence).filter(({ role }) => role !== 'repair');
   const untold = evidence.needed.flatMap((events) => {
     const own = faults.filter((fault) => fault.events.some((event) => events.includes(event)));
-    return own.some((fault) => steps.some(({ event }) => event === fault.event)) ? [] : own.slice(-1);
+    return own.some(({ event }) => told.includes(event)) ? [] : own.slice(-1);
   });
   return unique(untold)
     .slice(-FAULTS_MAX)
@@ -200,12 +217,11 @@ function followRace(
       ended.event > read.event &&
       ended.event < write.proposal.event,
   );
-  const held = delays.filter(({ call }) => findHold(call) !== undefined);
   const expiries = expirySteps(evidence).filter(({ event, paths = [] }) => event < end && paths.length > 0);
 
   return [
     ...dataSteps(evidence, check, () => true),
-    ...[...held, ...delays.slice(-2), ...provocations.slice(-1)].map(({ fault }) => faultStep(evidence, fault)),
+    ...[...delays.slice(-2), ...provocations.slice(-1)].map(({ fault }) => faultStep(evidence, fault)),
     ...provocations.slice(-1).map(({ call }) => programCallStep(evidence, call, STEP_WEIGHTS.cause + 3)),
     ...(rival === null ? [] : takeoverSteps(evidence, rival, read.event, end)),
     ...expiries

@@ -33,6 +33,9 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
   const sentences = [
     ...(at - sent.at >= SLOW_US ? [lateCallSentence(call, at)] : []),
     ...(call.kind === 'request' ? fateSentences(call.operation, call.error, write) : deliverySentences(evidence, call)),
+    ...(call.kind === 'request' && end !== null && end.at - at >= SLOW_US
+      ? [`${evidence.names.node(node)} only gets this result at ${shortTimeText(end.at)}.`]
+      : []),
     ...(call.kind === 'request' && end === null ? [unansweredSentence(call.operation, write)] : []),
     ...reactionSentences(evidence, call),
   ];
