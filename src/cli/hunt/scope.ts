@@ -74,7 +74,7 @@ export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
   const next = flagsAfter(findNextSeed(json, request) - 1);
   return runs === last - first + 1
     ? [`Ran ${range}. To continue with new ones, add ${next}.`]
-    : [`Ran ${formatCount(runs)} of the ${range}. To continue, add ${next}.`];
+    : [`Ran ${formatCount(runs)} of the ${range}. To continue from the first gap, add ${next}.`];
 }
 
 /** Returns the first seed that didn't run. Shards take turns with chunks, so they continue from the start of its round. */

@@ -1,6 +1,6 @@
 /** What a search learns about an application's programs, besides violations. */
 
-import { formatCount, joinWithAnd } from '../../base/english.ts';
+import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import { formatWarning, programWarning } from '../../simulation/warnings/warning.ts';
 
@@ -33,7 +33,8 @@ export interface ProgramFindings {
 const UNCHECKED_PROGRESS =
   'Progress wasn\'t checked, so a deadlock would pass. To check it, wrap each piece of work in zk.measure(), or add an "eventually" condition.';
 
-const NO_WALKS = "The search ended before it had finished any walks, which combine faults at your program's lines.";
+const NO_WALKS =
+  "The search needs more time, because it hasn't finished any walks, which combine faults at your program's lines.";
 
 /** The most lines about what a search didn't try. */
 const UNTRIED_LINES_MAX = 3;
@@ -101,5 +102,7 @@ function describeUntried({ unreached, writes, walks }: ProgramFindings): string[
     ...(unreached.length > 0 ? [assertions] : []),
     ...undisturbed,
   ];
-  return lines.slice(0, UNTRIED_LINES_MAX);
+  if (lines.length > 0 || walks === undefined) return lines.slice(0, UNTRIED_LINES_MAX);
+
+  return [`After ${pluralize(walks, 'walk')}, other combinations of faults are still untried.`];
 }

@@ -108,7 +108,7 @@ test.for([
   const adviceFor = (strategy: string) =>
     nextSeedLines({ runs, chunks, strategy, found: [], seeds: null, mutations: [] } as unknown as HuntJson, request)[0];
 
-  expect(adviceFor('thorough')).toContain(`To continue, add \`--seeds ${next}..${next + 999}\``);
+  expect(adviceFor('thorough')).toContain(`To continue from the first gap, add \`--seeds ${next}..${next + 999}\``);
   expect(adviceFor('application')).toContain(`--seeds ${next}..${next + 31}\``);
 });
 

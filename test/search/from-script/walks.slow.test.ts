@@ -185,9 +185,12 @@ test('a miss names the rarest writes that never lost their connection, in at mos
   ]);
   expect(describeFindings(mergeFindings(both), false)).toEqual([]);
   expect(describeFindings({ ...findings([1, 1], [2, 2]), walks: undefined }, true)).toEqual([
-    expect.stringContaining('before it had finished any walks'),
+    expect.stringContaining("hasn't finished any walks"),
     'No run reached the assertion at a.ts:9.',
     'a.ts:1 ran once, and never lost its connection.',
+  ]);
+  expect(describeFindings({ ...findings([1, 1, true]), unreached: [], walks: 150 }, true)).toEqual([
+    'After 150 walks, other combinations of faults are still untried.',
   ]);
   // A saved hunt's runs may have tried them.
   expect(describeFindings(mergeFindings([...both, { unreached: [], warnings: [] }]), true)).toEqual([]);
