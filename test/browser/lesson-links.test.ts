@@ -142,35 +142,32 @@ suite('browser', findChromium(), (chromium) => {
   test.for([
     ['07-lightning', 'The storm isn’t over.'],
     ['12-the-day-they-forgot', 'The fix: save the log first.'],
-  ] as const)(
-    'Back from a link to the challenge of %s shows the run of the step before',
-    async ([name, heading]) => {
-      const page = await open(`#s=lessons/${name}&seed=1&step=6`, { reducedMotion: 'reduce' });
-      const goBack = async (): Promise<unknown> => {
-        await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
-        const { hash } = new URL(page.url());
-        await press(page, GUIDE_TEXT.back);
-        await lesson(page).getByRole('heading', { name: heading }).waitFor();
-        const start = Number(/step=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
-        await atEvent(page, start);
-
-        // The address is written after a delay, and names the challenge until then.
-        await page.waitForFunction(() => /step=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
-        return cursorOf(page);
-      };
-
-      const expected = await goBack();
-      await skipStills(page);
-      await press(page, GUIDE_TEXT.guess);
-      await press(page, GUIDE_TEXT.next);
+  ] as const)('Back from a link to the challenge of %s shows the run of the step before', async ([name, heading]) => {
+    const page = await open(`#s=lessons/${name}&seed=1&step=6`, { reducedMotion: 'reduce' });
+    const goBack = async (): Promise<unknown> => {
       await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+      const { hash } = new URL(page.url());
+      await press(page, GUIDE_TEXT.back);
+      await lesson(page).getByRole('heading', { name: heading }).waitFor();
+      const start = Number(/step=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
+      await atEvent(page, start);
 
-      // Someone else who opens the link has none of the steps that the history entry keeps.
-      await page.evaluate(() => history.replaceState(null, ''));
-      await page.reload();
-      expect(await goBack()).toEqual(expected);
-    },
-  );
+      // The address is written after a delay, and names the challenge until then.
+      await page.waitForFunction(() => /step=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
+      return cursorOf(page);
+    };
+
+    const expected = await goBack();
+    await skipStills(page);
+    await press(page, GUIDE_TEXT.guess);
+    await press(page, GUIDE_TEXT.next);
+    await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
+
+    // Someone else who opens the link has none of the steps that the history entry keeps.
+    await page.evaluate(() => history.replaceState(null, ''));
+    await page.reload();
+    expect(await goBack()).toEqual(expected);
+  });
 
   test('a link to an earlier lesson opens at its step, and one with only an event opens the workbench', async () => {
     const page = await open('#s=lessons/first-five-minutes&seed=1&lesson=step-3', { reducedMotion: 'reduce' });

@@ -11,7 +11,6 @@ export const UNPLAYED = {
   verdict: null,
   isHeld: false,
   following: undefined,
-  isReopened: false,
 } as const satisfies Partial<LessonProgress>;
 
 /** State of a lesson at its first beat; null for a run without a lesson. */

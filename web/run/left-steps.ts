@@ -2,11 +2,11 @@
  * Keeps a link to each step of a lesson as the reader left it. The links are in the browser's history entry, so they
  * outlast a reload and a visit to another page, but aren't shared with the address.
  */
+import type { RunLink } from '../../src/scenario/link.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { readEntry, writeEntry } from '../browser/history-entry.ts';
 import type { LessonProgress } from '../store/state.ts';
 import { getState } from '../store/store.ts';
-import { changeProgress } from './beat.ts';
 import { currentLink } from './current-link.ts';
 import { loadRun } from './load-run.ts';
 import { linkedRun } from './open-link.ts';
@@ -35,10 +35,19 @@ export async function reopenStep(turn: Turn, beat: number): Promise<boolean> {
 
   // The lesson's author may have edited it since.
   const options = linkedRun(read.link);
-  if (options.text !== getState().scenario.text || !(await loadRun(turn, options))) return false;
+  return options.text === getState().scenario.text && loadRun(turn, options);
+}
 
-  changeProgress({ isReopened: true });
-  return true;
+/** Shows the saved step after this one, unless the reader has changed this one since. Resolves to whether it did. */
+export async function reopenFollowingStep(turn: Turn, { beat }: LessonProgress): Promise<boolean> {
+  const saved = await readFragment(readLinks()[beat] ?? '');
+  turn.signal.throwIfAborted();
+  return saved !== null && stepKeyOf(saved.link) === stepKeyOf(currentLink()) && reopenStep(turn, beat + 1);
+}
+
+/** Leaves out later steps' actions, which a run still has after Back. */
+function stepKeyOf({ lesson, event, clicks }: RunLink): string {
+  return JSON.stringify([lesson, event, clicks.filter(({ after }) => after < (event ?? 0)).map(({ line }) => line)]);
 }
 
 function writeLink(links: string[], beat: number, link: string): void {

@@ -11,7 +11,7 @@ import { showCounterpart, switchBugs } from './bug-toggle.ts';
 import { endLesson, halt, move, send } from './controller.ts';
 import { currentLink } from './current-link.ts';
 import { UNPLAYED, beatStart, isAutomaticBeat } from './first-beat.ts';
-import { reopenStep, saveFollowingStep, saveLatestStep } from './left-steps.ts';
+import { reopenFollowingStep, reopenStep, saveFollowingStep, saveLatestStep } from './left-steps.ts';
 import { formatLessonProgress, hasBeatStart, type StepAddress } from './lesson-progress.ts';
 import { loadRun, reloadShownRun } from './load-run.ts';
 import { hasStayed, showPage } from './navigate.ts';
@@ -102,7 +102,7 @@ export async function nextBeat(turn: Turn): Promise<void> {
     return showAsLeft(turn, following, {});
   }
 
-  if (progress.isReopened === true && (await reopenStep(turn, progress.beat + 1))) return;
+  if (await reopenFollowingStep(turn, progress)) return;
   if (progress.isSkipping !== true) await saveLatestStep(turn, progress);
 
   const previous = progress.isSkipping === true ? undefined : left;

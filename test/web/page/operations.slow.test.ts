@@ -274,6 +274,29 @@ test.for(['pitfalls/sequence-number-as-token', 'lessons/05-two-crowns', 'lessons
   },
 );
 
+test('after Back and a reload, Next shows the later step as it was left, unless the reader acts first', async () => {
+  const before = await openPage('#s=lessons/05-two-crowns&step=3');
+  await finishStep(before);
+  void before.enqueue(before.nextBeat);
+  await before.settle();
+  await finishStep(before);
+  const left = lessonStateOf(before);
+  void before.enqueue(before.previousBeat);
+  await before.settle();
+
+  const reloadAndGoOn = async (victim?: string) => {
+    const page = await openPage(before.location.hash, { entry: before.history.state });
+    if (victim !== undefined) void page.performLine('power-loss', victim);
+    await page.settle();
+    void page.enqueue(page.nextBeat);
+    await page.settle();
+    return page;
+  };
+
+  expect(lessonStateOf(await reloadAndGoOn())).toEqual(left);
+  expect(JSON.stringify((await reloadAndGoOn('s1')).getState().clicks)).toContain('power-loss');
+});
+
 test("a shared link doesn't carry its author's earlier answers", async () => {
   const author = await openPage('#s=lessons/05-two-crowns&step=3');
   await finishStep(author);
