@@ -11,7 +11,7 @@ import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { lastingOnsetsAt } from '../../view/record/fault-spans.ts';
 import { answerSteps } from './answer-steps.ts';
-import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
+import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US, tellsHold } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
@@ -95,9 +95,9 @@ function untoldFaultSentences(
   steps: readonly StepCandidate[],
   holds: readonly FaultHit[],
 ): string[] {
-  // A held call's own step says that it was held.
   const toldHolds = holds.filter(
-    ({ call, fault }) => fault.role === 'timing' && steps.some((step) => step.call === call.id),
+    ({ call, fault }) =>
+      fault.role === 'timing' && steps.some((step) => step.call === call.id && tellsHold(call, step.at)),
   );
   const told = [...steps, ...toldHolds.map(({ fault }) => fault)].map(({ event }) => event);
 

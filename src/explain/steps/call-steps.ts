@@ -65,11 +65,15 @@ export function findHold(call: ProgramCall): Hold | undefined {
   return hold !== undefined && hold.endsAt - hold.at >= SLOW_US ? hold : undefined;
 }
 
-/** A hold explains a step's time only if it came before that. */
+/** Whether the call's step says that it was held. A hold explains a step's time only if it came before that. */
+export function tellsHold(call: ProgramCall, stepAt: number): boolean {
+  return (findHold(call)?.endsAt ?? Infinity) <= stepAt;
+}
+
 function lateCallSentence(call: ProgramCall, stepAt: number): string {
   const made = `The call was made at ${shortTimeText(call.sent.at)}`;
   const hold = findHold(call);
-  if (hold === undefined || hold.endsAt > stepAt) return `${made}.`;
+  if (hold === undefined || !tellsHold(call, stepAt)) return `${made}.`;
 
   return `${made}, but the network held ${hold.isReply ? 'its reply' : 'it'} back until ${shortTimeText(hold.endsAt)}.`;
 }
