@@ -48,7 +48,7 @@ export function chooseRemedy(notes: readonly { readonly remedy?: Remedy }[]): Re
   return remedies.find(({ verb }) => verb !== 'restart' && verb !== 'kill') ?? remedies[0] ?? null;
 }
 
-/** Whether cuts keep a server from a majority of the servers, or a client from all of them. */
+/** Whether cuts keep a server from half of the servers, or a client from all of them. */
 function isCutOff(world: World, node: number): boolean {
   const servers = world.nodes.filter((each) => serverProgramOf(each) !== null).map(({ index }) => index);
   const cut = servers.filter(

@@ -53,7 +53,9 @@ export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
   const { out, merge, resume } = request;
   const { runs, found, seeds } = json;
   const others = [...(out === undefined ? [] : [unusedOutFlag()]), ...(resume === true ? strategyFlags(json) : [])];
-  const count = Math.max(runs, NEXT_SEEDS_MIN[json.strategy === APPLICATION_STRATEGY ? 'application' : 'servers']);
+  const shards = request.shard === undefined ? 1 : parseShard(request.shard).of;
+  const count =
+    shards * Math.max(runs, NEXT_SEEDS_MIN[json.strategy === APPLICATION_STRATEGY ? 'application' : 'servers']);
   const flagsAfter = (last: number): string => `\`${[`--seeds ${last + 1}..${last + count}`, ...others].join(' ')}\``;
   const isOwn = getsLongSearch(json, json);
   if (isOwn && found.length > 0 && found.every(showedNoHarm)) {
@@ -71,15 +73,13 @@ export function nextSeedLines(json: HuntJson, request: HuntRequest): string[] {
 
   const { first, last } = unrequested;
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
-  const next = flagsAfter(findNextSeed(json, request) - 1);
-  return runs === last - first + 1
-    ? [`Ran ${range}. To continue with new ones, add ${next}.`]
-    : [`Ran ${formatCount(runs)} of the ${range}. To continue from the first gap, add ${next}.`];
+  const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
+  const next = findNextSeed(json, shards);
+  return [`Ran ${ran}. To continue ${next > last ? 'with new ones' : 'without a gap'}, add ${flagsAfter(next - 1)}.`];
 }
 
 /** Returns the first seed that didn't run. Shards take turns with chunks, so they continue from the start of its round. */
-function findNextSeed({ chunks }: HuntJson, { shard }: HuntRequest): number {
-  const shards = shard === undefined ? 1 : parseShard(shard).of;
+function findNextSeed({ chunks }: HuntJson, shards: number): number {
   const round = shards * SEEDS_PER_CHUNK;
 
   const following = chunks.map(({ last }) => last + 1 + (last % SEEDS_PER_CHUNK === 0 ? round - SEEDS_PER_CHUNK : 0));

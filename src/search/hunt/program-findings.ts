@@ -33,8 +33,7 @@ export interface ProgramFindings {
 const UNCHECKED_PROGRESS =
   'Progress wasn\'t checked, so a deadlock would pass. To check it, wrap each piece of work in zk.measure(), or add an "eventually" condition.';
 
-const NO_WALKS =
-  "The search needs more time, because it hasn't finished any walks, which combine faults at your program's lines.";
+const NO_WALKS = "No walks finished. They combine faults at your program's lines, and need a longer search.";
 
 /** The most lines about what a search didn't try. */
 const UNTRIED_LINES_MAX = 3;

@@ -23,7 +23,7 @@ export function describeRemedy(remedy: Remedy, w: NameLookup, quote = (line: str
     case 'add':
       return `${name} was removed. To replace it, use ${quote('add: NAME')} with a new name`;
     case 'heal':
-      return `${name} is running, but it's cut off. To restore the network, use ${quote('heal: all')}`;
+      return `${name} is running, but some of its links are cut. To restore them, use ${quote('heal: all')}`;
     case 'unstall': {
       const thread = threadNameOf(remedy.kind);
       return `${name}'s ${thread} is stalled. To resume it, use ${quote(`unstall: { server: ${name}, thread: ${thread} }`)}`;

@@ -108,8 +108,12 @@ test.for([
   const adviceFor = (strategy: string) =>
     nextSeedLines({ runs, chunks, strategy, found: [], seeds: null, mutations: [] } as unknown as HuntJson, request)[0];
 
-  expect(adviceFor('thorough')).toContain(`To continue from the first gap, add \`--seeds ${next}..${next + 999}\``);
-  expect(adviceFor('application')).toContain(`--seeds ${next}..${next + 31}\``);
+  const shards = 'shard' in request ? 2 : 1;
+  const wording = next > chunks.at(-1)!.last ? 'with new ones' : 'without a gap';
+  expect(adviceFor('thorough')).toContain(
+    `To continue ${wording}, add \`--seeds ${next}..${next + shards * 1000 - 1}\``,
+  );
+  expect(adviceFor('application')).toContain(`--seeds ${next}..${next + shards * 32 - 1}\``);
 });
 
 test("a release's count leaves out exactly the bugs that its list marks as not expected in production", async () => {

@@ -185,7 +185,7 @@ test('a miss names the rarest writes that never lost their connection, in at mos
   ]);
   expect(describeFindings(mergeFindings(both), false)).toEqual([]);
   expect(describeFindings({ ...findings([1, 1], [2, 2]), walks: undefined }, true)).toEqual([
-    expect.stringContaining("hasn't finished any walks"),
+    expect.stringContaining('No walks finished'),
     'No run reached the assertion at a.ts:9.',
     'a.ts:1 ran once, and never lost its connection.',
   ]);
