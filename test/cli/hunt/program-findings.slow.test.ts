@@ -42,5 +42,5 @@ test.for([
   ['eventually', 'export function app() {}', { eventually: ['all serving'] }],
 ] as const)('%s checks progress, so the hunt says nothing about that', async ([, source, keys]) => {
   const { out } = await zablab(['hunt', '-', '--runs', '1', '--jobs', '1'], { stdin: scenarioWith(source, keys) });
-  expect(out).toMatch(/^No violations found\.\n1 run/);
+  expect(out).toMatch(/^No violations found\.\nNo walks finished.*\n1 run/);
 });

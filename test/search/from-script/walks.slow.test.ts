@@ -193,7 +193,9 @@ test('a miss names the rarest writes that never lost their connection, in at mos
     'After 150 walks, other combinations of faults are still untried.',
   ]);
   // A saved hunt's runs may have tried them.
-  expect(describeFindings(mergeFindings([...both, { unreached: [], warnings: [] }]), true)).toEqual([]);
+  expect(describeFindings(mergeFindings([...both, { unreached: [], warnings: [] }]), true)).toEqual([
+    'After 2 walks, other combinations of faults are still untried.',
+  ]);
 });
 
 test('a run counts the writes of each line, and notices a lost connection', () => {
