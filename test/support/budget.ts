@@ -13,7 +13,7 @@ export interface Budget {
  * 120 CPU seconds make a minute on the reference machine's two cores. Lower these when there's room, but don't raise
  * them.
  */
-export const BUDGET: Budget = { ci: 6100, quick: 170 };
+export const BUDGET: Budget = { ci: 5600, quick: 165 };
 
 const LONGEST_NAMED = 5;
 const SAVING = 'First run `ZABLAB_SAVE_DURATIONS=1 npx vitest run` with';

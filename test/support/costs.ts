@@ -15,8 +15,8 @@ export interface MeasuredFile {
   readonly tests: readonly MeasuredTest[];
 }
 
-/** What `calibrationSeconds` takes on the reference machine. */
-export const REFERENCE_CALIBRATION_SECONDS = 0.035;
+/** What `calibrationSeconds` takes on the reference machine, with Node 26. Another Node compiles it differently. */
+export const REFERENCE_CALIBRATION_SECONDS = 0.0085;
 
 /** A shorter run spends too much of its time on loading and compiling to be compared with the record. */
 const COMPARED_FILES_MIN = 50;
