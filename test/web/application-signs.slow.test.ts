@@ -75,14 +75,16 @@ function checkSigns(session: Session, sessions: Map<string, number>): void {
   expect(leader === undefined ? countdownsOf(picture) : []).toEqual([]);
   if (leader === undefined) return;
 
-  const all = dumpTree(parts, leader.refs).flatMap(({ node }) => (isUserNode(node.path) ? node : []));
+  const tree = dumpTree(parts, leader.refs).map(({ node }) => node);
+  const all = tree.filter(({ path }) => isUserNode(path));
   const { txns } = activeBranch(session).eventLog.commits;
   const rows = picture.znodes.flatMap((row) => (row === null || 'count' in row ? [] : row));
   expect(all.filter(({ path }) => rowFor(picture, path) === undefined)).toEqual([]);
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length);
   expect(picture.znodes.length).toBeLessThanOrEqual(16);
   for (const row of rows) {
-    const znode = all.find(({ path }) => path === row.path);
+    // The root gets a row if a step is about it, as a failed create of a sequential znode is.
+    const znode = tree.find(({ path }) => (path || '/') === row.path);
     const truth = znode && [znodeDataText(znode.data), sessions.has(znode.ephemeralOwner)];
     expect(row.kind === 'znode' ? [row.value, row.isEphemeral] : undefined, row.path).toEqual(truth);
   }
