@@ -8,16 +8,6 @@ import type { CommandResult } from './command-lines.ts';
 const EXACT_FIELD =
   /\.(formatVersion|format|ok|complete|id|property|student|lab|verdict|preset)$|^\.(traceHash|units\..*)$/;
 
-/**
- * The removals that the changelog's upgrade steps announce. They match nothing after the next release, so delete them
- * then.
- */
-const ANNOUNCED_LOSSES = [
-  /\.(bit|letter|fillsHole)\b/,
-  /^\.scenarios\[\]\.id = "earlier\//,
-  /^\.traceHash = "(88dbc0e86c876a3e|bcd9bc81da9bc077)"$/,
-];
-
 /** Returns the file with the last release's answers. */
 export function findKeptResultsFile(): string {
   const names = readdirSync('test/kept').filter((name) => /^commands-.*\.json$/.test(name));
@@ -34,9 +24,7 @@ export function findBreaks(kept: CommandResult, now: CommandResult): string[] {
     const current = now.outputs[name];
     if (current === undefined) return `${name} is missing`;
     const facts = new Set(listFacts(name, current));
-    return [...new Set(listFacts(name, text))]
-      .filter((fact) => !facts.has(fact) && !ANNOUNCED_LOSSES.some((pattern) => pattern.test(fact)))
-      .map((fact) => `${name} lost ${fact}`);
+    return [...new Set(listFacts(name, text))].filter((fact) => !facts.has(fact)).map((fact) => `${name} lost ${fact}`);
   });
   return now.code === kept.code ? lost : [`exit code ${now.code} instead of ${kept.code}`, ...lost];
 }
