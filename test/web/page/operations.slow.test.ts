@@ -297,6 +297,19 @@ test('after Back and a reload, Next shows the later step as it was left, unless 
   expect(JSON.stringify((await reloadAndGoOn('s1')).getState().clicks)).toContain('power-loss');
 });
 
+test("after Back, a later step's violation isn't announced", async () => {
+  const page = await openPage('#s=lessons/07-lightning&step=4');
+  while (page.getState().verdict.violation === null) {
+    await finishStep(page);
+    if (page.getState().verdict.violation === null) void page.enqueue(page.nextBeat);
+    await page.settle();
+  }
+
+  void page.enqueue(page.previousBeat);
+  await page.settle();
+  expect(page.getState().verdict.violation).toBeNull();
+});
+
 test("a shared link doesn't carry its author's earlier answers", async () => {
   const author = await openPage('#s=lessons/05-two-crowns&step=3');
   await finishStep(author);

@@ -9,7 +9,7 @@ import { isGrouped } from '../../../src/view/stage/sizes.ts';
 import type { BranchFacts, BranchVerdict } from '../../protocol/branch-facts.ts';
 import { findEnding } from '../live/ending.ts';
 import { isUntouched } from '../live/played-out.ts';
-import { previewBranch } from '../preview.ts';
+import { isEventHidden, previewBranch } from '../preview.ts';
 import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Branch, type Session } from '../session.ts';
 import {
   expectsViolation,
@@ -27,8 +27,9 @@ export type MissingFact =
 
 export function branchFacts(session: Session): BranchFacts {
   const branch = activeBranch(session);
-  const violation = leadingViolationOf(branch);
-  const explanation = knownExplanation(branch);
+  const leading = leadingViolationOf(branch);
+  const violation = leading === null || isEventHidden(session, leading.event) ? null : leading;
+  const explanation = violation === null ? null : knownExplanation(branch);
   const isTold = !keepsAnswer(session, violation, explanation);
   const missing = findMissingFact(session);
   const untoldScope = missing === null ? 'partial' : 'pending';
