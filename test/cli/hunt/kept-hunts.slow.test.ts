@@ -12,6 +12,7 @@ const FOLDERS = readdirSync('test/kept').filter((name) => /^hunt(-|$)/.test(name
 /** hunt.json doesn't name its scenario. */
 const SCENARIOS: Readonly<Record<string, string>> = {
   'hunt-application-0.5.0': 'test/search/from-script/first-start.yaml',
+  'hunt-application-0.17.0': 'apps/lock',
   'hunt-configuration-0.10.0': 'apps/configuration',
 };
 
