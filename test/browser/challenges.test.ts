@@ -28,6 +28,9 @@ const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons
 const SAMPLED_LESSONS = ['lessons/02-one-two-done', 'lessons/counting-guests'];
 const SAMPLE = sampleWhere(CHALLENGES, ({ id }) => SAMPLED_LESSONS.includes(id));
 
+/** A wait this long may be for a session to expire. */
+const EXPIRY_SECONDS = 4;
+
 const MENU_ITEMS = new Map<string, { label: string }>([
   ['kill', SERVER_ACTIONS.kill],
   ['start', SERVER_ACTIONS.start],
@@ -42,10 +45,12 @@ function listSolution({ file, text, beats }: (typeof CHALLENGES)[number]) {
   const begun: number[] = [];
   for (const beat of beats) playStep(session, beat, begun);
   const clicks = clicksOf(activeBranch(session)).filter(({ after }) => after >= begun.at(-1)!);
-  return clicks.map(({ at, line }, i) => ({
-    line: JSON.parse(line),
-    seconds: Math.ceil((at - (clicks[i - 1]?.at ?? at)) / 1e6 - 0.1),
-  }));
+  return clicks.map(({ at, line }, i) => {
+    const seconds = Math.ceil((at - (clicks[i - 1]?.at ?? at)) / 1e6 - 0.1);
+
+    // A session expires at a tick, which comes later if the earlier waits were rounded up.
+    return { line: JSON.parse(line), seconds: seconds >= EXPIRY_SECONDS ? seconds + 1 : seconds };
+  });
 }
 
 const figure = (page: Page, name: RegExp) =>

@@ -128,7 +128,10 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
     }
 
     const patient = lines.with(findings.place.line - 1, `  - { until: ${condition}, within: 3min }`).join('\n');
-    return { title, cause, isTrue: resultsOf(patient).every(({ ok }) => ok) };
+
+    // An earlier line can fail by itself, as a fault that never fires does.
+    const fromLine = resultsOf(patient).filter(({ place }) => place.line >= findings.place.line);
+    return { title, cause, isTrue: fromLine.every(({ ok }) => ok) };
   });
   expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(claims.length).toBeGreaterThan(0);

@@ -116,7 +116,7 @@ test('loss together with other faults raises no false alarm', async () => {
     'kill: s3',
     'power-loss: s2',
     'pause: s1',
-    'hold: { type: COMMIT }',
+    'hold: { type: COMMIT, optional: true }',
   );
   const faults = fc.array(fc.tuple(fault, fc.constantFrom('50ms', '1s', '4s', '14s')), { minLength: 1, maxLength: 3 });
 
