@@ -16,5 +16,4 @@ scenario:
     - wait: 3s
     - kill: s2
     - wait: 20s
-  expect:
-    - s4 serving
+    - check: s4 serving

@@ -14,5 +14,4 @@ scenario:
     - stall: { server: s1, thread: RequestThrottler, for: 300ms }
     - alice: close
     - wait: 5s
-  expect:
-    - /alice missing on all
+    - check: /alice missing on all
