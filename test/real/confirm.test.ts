@@ -14,6 +14,7 @@ import { suite } from '../support/suites.ts';
 const TIMED = `name: I-CODE violated, ZOOKEEPER-3023
 mutations: ZOOKEEPER-3023
 mode: coarse
+timing: simple
 ensemble: { tickTime: 200ms }
 clients: [{ name: c2, connectDelay: 100ms }]
 script:
