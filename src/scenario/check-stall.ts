@@ -11,6 +11,8 @@ interface Stall {
   readonly optional?: boolean | undefined;
 }
 
+type Processes = Pick<Scope, 'servers' | 'clients' | 'groups' | 'programs'>;
+
 const LEADER_THREADS: readonly string[] = [
   'LearnerCnxAcceptor',
   'LearnerHandler',
@@ -20,14 +22,17 @@ const LEADER_THREADS: readonly string[] = [
 ];
 const LEARNER_ROLES: readonly string[] = ['follower', 'followers', 'observer', 'observers'];
 
-/** A name that the script binds could stand for any process, so it's accepted. */
-export function checkStall({ server, thread, optional }: Stall, scope: Scope): void {
-  if (optional === true) return;
+export function checkStall(stall: Stall, scope: Scope): void {
+  const problem = findStallProblem(stall, scope);
+  if (problem !== null) fail({ ...scope, path: [...scope.path, 'thread'] }, problem, { skipsDefault: true });
+}
 
-  for (const { name } of parseServerRefs(server) ?? []) {
-    const problem = describeMissingThread(name, thread, scope);
-    if (problem !== null) fail({ ...scope, path: [...scope.path, 'thread'] }, problem, { skipsDefault: true });
-  }
+/** Returns why the stall is refused, or null. A name that the script binds could be any process, so it's accepted. */
+export function findStallProblem({ server, thread, optional }: Stall, processes: Processes): string | null {
+  if (optional === true) return null;
+
+  const problems = (parseServerRefs(server) ?? []).map(({ name }) => describeMissingThread(name, thread, processes));
+  return problems.find((problem) => problem !== null) ?? null;
 }
 
 /** Whether every scenario accepts this stall. */
@@ -36,7 +41,7 @@ export function isServerStall({ server, thread }: Stall): boolean {
   return isServer && describeMissingServerThread(server, thread) === null;
 }
 
-function describeMissingThread(name: string, thread: string, scope: Scope): string | null {
+function describeMissingThread(name: string, thread: string, scope: Processes): string | null {
   if (scope.servers.includes(name) || ROLE_NAMES.includes(name)) return describeMissingServerThread(name, thread);
 
   const isDeclared = scope.clients.includes(name) || scope.groups.includes(name);

@@ -12,6 +12,7 @@ import { closestMatch } from '../base/text.ts';
 import { OPERATION_NAMES } from '../ensemble/request-pattern.ts';
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { isPreset } from '../mutations/presets.ts';
+import { findStallProblem } from './check-stall.ts';
 import { parseCondition } from './condition.ts';
 import { extractNodeNames } from './error-with-fix.ts';
 import { listVerbExamples, type NodeNames } from './examples.ts';
@@ -76,7 +77,10 @@ export function buildVerbLine(verb: VerbName, { value, others, stems }: WrittenL
 
   const isValid = (own: unknown): boolean => {
     const parsed = verbSchema(verb).safeParse(own);
-    return parsed.success && validateLine(parsed.data, { as: 'chosen' }) === null;
+    if (!parsed.success || validateLine(parsed.data, { as: 'chosen' }) !== null) return false;
+
+    const line = parsed.data;
+    return line.verb !== 'stall' || findStallProblem(line.value, { ...names, groups: [], programs: [] }) === null;
   };
 
   const fallback = { line: { [verb]: examples[0], ...modifiers }, isFaithful: false, borrowed: 1 };

@@ -134,6 +134,16 @@ test("every line that's suggested for a word of the verbs' definitions is valid,
   expect([...suggestions].flatMap((line) => errorOf(line)?.message.concat(`\n${line}`) ?? [])).toEqual([]);
 });
 
+test.for(['bob', 'SendThread', '{ server: follower, thread: LearnerHandler }', '{ server: bob, thread: EventThread }'])(
+  'a stall that is suggested for %s names a thread that its process has',
+  (value) => {
+    const suggestions = listSuggestions(`stall-thread: ${value}`);
+
+    expect(suggestions[0]).toContain('stall:');
+    expect(suggestions.filter((line) => errorOf(line) !== null)).toEqual([]);
+  },
+);
+
 test('a word that no verb has gets every verb, and no guess', () => {
   const error = errorOf('frobnicate: s1');
 
