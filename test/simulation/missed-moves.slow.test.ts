@@ -11,7 +11,7 @@ const MOVE = 'move: { client: alice, to: s1 }';
 const ON_S2 = 'until: all serving, move: { client: alice, to: s2 }, until: alice is connected to s2';
 const LAG = 'delay: { type: COMMIT, to: s1, by: 50ms }, alice: create /a';
 
-/** Also returns the server to which Alice last connected, according to the trace. */
+/** Also returns the server to which Alice is connected at the end, according to the trace, or ''. */
 function play(lines: string, seed = 1, rest = '') {
   const run = openRun(
     parseScenario(`seed: ${seed}\nclients: [alice]\nscript: [${ON_S2}, ${lines}]\n${rest}`, 't.yaml'),
@@ -19,7 +19,7 @@ function play(lines: string, seed = 1, rest = '') {
   let server = '';
   const { warnings, expectations } = runToEnd(run, ({ world }) => {
     for (const note of notesOf(world.record)) {
-      if (note.type === 'client-state' && note.state === 'CONNECTED') server = world.nodes[note.server!]!.name;
+      if (note.type === 'client-state') server = note.state === 'CONNECTED' ? world.nodes[note.server!]!.name : '';
     }
   });
   return { server, warnings: warnings.map(({ text }) => text), isMet: expectations.every(({ ok }) => ok) };
@@ -28,7 +28,7 @@ function play(lines: string, seed = 1, rest = '') {
 const advisedLines = (warning: string): string[] =>
   warning.match(/"until: [^"]*"/g)!.map((line) => `{ until: "${line.slice(8)} }`);
 
-test('a move gets a warning exactly if its client ends on another server', () => {
+test('a move gets a warning exactly if its client misses the named server', () => {
   const servers = new Set<string>();
   for (let seed = 1; seed <= repeats(200, 12); seed++) {
     const { server, warnings } = play(
@@ -38,12 +38,23 @@ test('a move gets a warning exactly if its client ends on another server', () =>
 
     // Now and then, the delay catches the session's own COMMIT, which has a warning of its own.
     const aboutMove = warnings.filter((warning) => !warning.startsWith('"delay:'));
+    const outcome = server === '' ? 'left alice disconnected' : 'ended on another server';
     expect(aboutMove, `seed ${seed}`).toEqual(
-      server === 's1' ? [] : [expect.stringContaining('ended on another server, because s1 was behind')],
+      server === 's1' ? [] : [expect.stringContaining(`${outcome}, because s1 was behind`)],
     );
     servers.add(server === 's1' ? 'named' : 'other');
   }
   expect(servers.size).toBe(2);
+});
+
+test('a refused move gets a warning if the run ends before its client tries again', () => {
+  const lag = 'delay: { type: COMMIT, to: s1, by: 1401us }, alice: create /a';
+  const { server, warnings } = play(`${lag}, ${MOVE}`, 90);
+  expect(server).toBe('');
+  expect(warnings).toEqual([expect.stringContaining('left alice disconnected, because s1 was behind')]);
+
+  const [before, after] = advisedLines(warnings[0]!);
+  expect(play(`${lag}, ${before}, ${MOVE}, ${after}`, 90)).toEqual({ server: 's1', warnings: [], isMet: true });
 });
 
 test.for([

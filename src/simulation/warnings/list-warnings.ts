@@ -16,7 +16,7 @@ import { figureWarnings, idleWarnings, withoutExplained } from './figure-warning
 import { impossibleLogWarnings } from './impossible-logs.ts';
 import { differingListsWarnings } from './member-warnings.ts';
 import { finalMisleadingPassWarnings } from './misleading-passes.ts';
-import { interruptedMoveWarning } from './missed-moves.ts';
+import { unfinishedMoveWarning } from './missed-moves.ts';
 import { misspentFaultWarnings } from './misspent-faults.ts';
 import { otherVersionWarnings } from './other-version.ts';
 import { describeOpenWarning, listProgramWarnings } from './program-warnings.ts';
@@ -93,7 +93,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
   const measurements = measurementsAt(monitor, ensemble, ensemble.world.now);
   return [
     ...unfiredFaults(scenario, simulation),
-    ...monitor.outcome.account.moves.flatMap((move) => interruptedMoveWarning(move) ?? []),
+    ...monitor.outcome.account.moves.flatMap((move) => unfinishedMoveWarning(move) ?? []),
     ...cutShortWarnings(scenario, simulation),
     ...unsettledWarnings(scenario, simulation),
     ...[monitor.outcome.account.shortChaos ?? []].flat(),

@@ -20,6 +20,8 @@ export interface PendingMove {
   readonly server: number;
   /** Until then, a connection is the result of an earlier attempt. */
   readonly hasDialed: boolean;
+  /** Whether the attempt to reach the named server has failed. */
+  readonly hasFailed: boolean;
   /** Whether the server has turned a client away for having seen a newer zxid. */
   readonly wasServerBehind: boolean;
   /** The first line that has injected a fault since. */
@@ -47,10 +49,9 @@ export function followMoveLines(
 
   const others = moves.filter(({ client }) => client !== action.node);
   if (checksOutcome(scenario, line)) return others;
-  return [
-    ...others,
-    { line, client: action.node, server: action.server, hasDialed: false, wasServerBehind: false, fault: null },
-  ];
+
+  const progress = { hasDialed: false, hasFailed: false, wasServerBehind: false, fault: null };
+  return [...others, { line, client: action.node, server: action.server, ...progress }];
 }
 
 /** Call this for each note, with the node at which it happened. */
@@ -75,23 +76,31 @@ export function followMoves(moves: readonly PendingMove[], node: number, note: E
     return { moves: others, warning: null };
   }
 
+  if (hasFailed) return { moves: [...others, { ...move, hasFailed }], warning: null };
   if (note.type !== 'client-state' || note.state !== 'CONNECTED' || !move.hasDialed) return { moves, warning: null };
 
-  return { moves: others, warning: note.server === move.server ? null : strayMoveWarning(move) };
+  const hasArrived = note.server === move.server;
+  return { moves: others, warning: hasArrived ? null : missedMoveWarning(move, 'ended on another server') };
+}
+
+/** Call this when the run ends. A client that was turned away may still be waiting to try the next server. */
+export function unfinishedMoveWarning(move: PendingMove): RunWarning | null {
+  if (move.fault !== null) return interruptedMoveWarning(move);
+  return move.hasFailed ? missedMoveWarning(move, `left ${move.line.value.client} disconnected`) : null;
 }
 
 /**
  * Returns null unless a fault came before the client had arrived. A script moves a client with `async` so that a fault
  * can interrupt it.
  */
-export function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning | null {
+function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning | null {
   if (fault === null || line.async === true) return null;
 
   const text = `"${line.text}" hadn't finished when "${fault.text}" began. Add "${arrivalLine(line)}" after the move`;
   return { kind: 'too-early', text, place: line.place, advisedLines: [lineAfter(line, arrivalLine(line))] };
 }
 
-function strayMoveWarning({ line, wasServerBehind }: PendingMove): RunWarning {
+function missedMoveWarning({ line, wasServerBehind }: PendingMove, outcome: string): RunWarning {
   const { client, to } = line.value;
   const problem = wasServerBehind
     ? `${to} was behind the client`
@@ -102,7 +111,7 @@ function strayMoveWarning({ line, wasServerBehind }: PendingMove): RunWarning {
   const alternative = `If that's intended, add "until: ${client} is connected to all except ${to}" instead`;
   return {
     kind: 'too-early',
-    text: `"${line.text}" ended on another server, because ${problem}. ${advice}. ${alternative}`,
+    text: `"${line.text}" ${outcome}, because ${problem}. ${advice}. ${alternative}`,
     place: line.place,
     advisedLines: [lineBefore(line, `until: ${ready}`), lineAfter(line, arrivalLine(line))],
   };
