@@ -97,7 +97,8 @@ suite('browser', findChromium(), (chromium) => {
 
       await button(page, 'Edit scenario').click();
       await status(page, 'unhandled rejection at extra.js:1');
-      expect(await button(page, 'Replay with my changes').count()).toBe(0);
+      // The run shows before the draft counts as run.
+      await expect.poll(() => button(page, 'Replay with my changes').count(), { timeout: 20_000 }).toBe(0);
     },
   );
 
