@@ -94,8 +94,7 @@ describe('node-zookeeper-client', () => {
     expect(children.toSorted()).toEqual(['w', 'x']);
     expect(stat).toMatchObject({ numChildren: 2, cversion: 2, version: 0 });
 
-    // This client (1.1.3 with async 3) lists only one level, with a real server too.
-    expect((await client.listSubTree(`${home}/x`)).toSorted()).toEqual([`${home}/x`, `${home}/x/y`]);
+    expect((await client.listSubTree(home)).toSorted()).toEqual([home, `${home}/w`, `${home}/x`, `${home}/x/y`]);
     await client.removeRecursive(`${home}/x`);
     expect(await client.getChildren(home)).toMatchObject({ children: ['w'], stat: { cversion: 3 } });
   });
