@@ -103,8 +103,11 @@ export function addExternalClient(
 ): void {
   if (app !== '' && !apps.has(app)) apps.set(app, { name: app, isCutOff: false, endpoint: null, process: 'running' });
   callers.set(connection, { address, session: '', name: apps.get(app)?.name ?? '', app });
+
+  // Open connections are never forgotten, so don't search thousands of them for a closed one that isn't there.
+  const keptCount = Math.max(CALLERS_MAX, connections.size);
   for (const [oldest, { session }] of callers) {
-    if (callers.size <= CALLERS_MAX) return;
+    if (callers.size <= keptCount) return;
     if (connections.has(oldest)) continue;
     callers.delete(oldest);
     if (received.has(session) && ![...callers.values()].some((each) => each.session === session)) {
@@ -113,12 +116,20 @@ export function addExternalClient(
   }
 }
 
+/** Records the server's answer to a handshake. A resumed session already has its name. */
 export function setExternalClientSession({ callers }: ExternalClientsState, connection: number, session: string): void {
   const { address = '', name = '', app = '' } = callers.get(connection) ?? {};
-  const named =
-    session === ''
-      ? undefined
-      : [...callers.values()].findLast((caller) => caller.session === session && caller.name !== '');
+  callers.set(connection, { address, session, name, app });
+}
+
+/** Records the session that a client asks to resume. The client keeps the name and the application that it had. */
+export function resumeExternalClientSession(
+  { callers }: ExternalClientsState,
+  connection: number,
+  session: string,
+): void {
+  const { address = '', name = '', app = '' } = callers.get(connection) ?? {};
+  const named = [...callers.values()].findLast((caller) => caller.session === session && caller.name !== '');
   callers.set(connection, { address, session, name: named?.name ?? name, app: app === '' ? (named?.app ?? '') : app });
 }
 

@@ -17,7 +17,7 @@ import {
   isExternalClientCutOff,
   findExternalConnection,
   externalClientsRefAt,
-  setExternalClientSession,
+  resumeExternalClientSession,
   type ExternalConnection,
 } from './external-clients-state.ts';
 
@@ -137,7 +137,7 @@ function recordResumedSession(world: World, node: number, connection: number, pa
   if (packet.type !== 'CONNECT' && packet.type !== 'FOUR-LETTER-WORD') return;
   const outside = own(world.parts, externalClientsRefAt(world, node));
   if (packet.type === 'CONNECT' && packet.session !== NO_SESSION) {
-    setExternalClientSession(outside, connection, packet.session);
+    resumeExternalClientSession(outside, connection, packet.session);
   }
 
   const caller = outside.callers.get(connection);
