@@ -14,13 +14,7 @@ import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { listApplicationRules } from './application-rules.ts';
 import { checkSetupWrites } from './lapses.ts';
-import {
-  copyExpectationState,
-  failsRun,
-  unperformedLineResult,
-  updateExpectations,
-  type ExpectationState,
-} from './outcome.ts';
+import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
 import { measureReadings } from './readings.ts';
 import type { RecordingEnd } from './recording-file.ts';
 import { checkRunGuard } from './run-guard.ts';
@@ -109,8 +103,8 @@ function settleAtEnd(scenario: Scenario, { checker, outcome, measurements }: Che
   const now = Math.max(defaultEndOf(outcome), ensemble.world.now);
   if (nextTime(ensemble.world) <= now || isRecovering(checker)) return;
 
-  // No timeout can save a run that has failed.
-  if (checker.violations.length > 0 || outcome.decided.some(failsRun)) return;
+  // A violation is the run's verdict, but a failed line is reported along with the final conditions.
+  if (checker.violations.length > 0) return;
 
   const { endsAt, isUncertain } = findSettledEnd({ scenario, ensemble, traced, endsAt: now });
   if (endsAt === now) {

@@ -106,8 +106,18 @@ test('says so if the look stops before the timeouts', () => {
   ]);
 });
 
-test("doesn't play on after a line has failed", () => {
-  expect(resultOf(EPHEMERAL, ['kill: ann', 'check: no leader']).virtualUs).toBeLessThan(5_000_000);
+test("doesn't ask for a wait that the script already has", () => {
+  const head = `${EPHEMERAL}\nensemble: { tickTime: 20ms, maxSessionTimeout: 40s }\nclients: [{ name: ann, timeout: 40s }, bob]`;
+  const warningsOf = (lines: string[]) =>
+    resultOf(head, ['drop: { type: ACK }', ...lines]).warnings.map(({ text }) => text);
+
+  expect(warningsOf([])).toContainEqual(expect.stringContaining('Add "wait: 1min"'));
+  expect(warningsOf(['wait: 1min'])).not.toContainEqual(expect.stringContaining('Add "wait'));
+});
+
+test("a failed line doesn't fail a final condition that only needs time", () => {
+  const { expectations } = resultOf('expect: [/e missing on s2]', ['kill: ann', 'check: no leader']);
+  expect(expectations.filter(({ ok }) => !ok).map(({ text }) => text)).toEqual([expect.stringContaining('no leader')]);
 });
 
 test('a program counts when it reacts to a timeout, but not when it only continues', async () => {

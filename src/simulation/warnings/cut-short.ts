@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import type { ExpectationState } from '../outcome.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { listFinalConditions } from '../settling/final-conditions.ts';
 import { horizonUs } from '../settling/running-timeouts.ts';
@@ -33,11 +34,16 @@ export function cutShortWarnings(
 export function unsettledWarnings(scenario: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {
   const { settling, traced } = monitor.outcome;
   const [first] = settling?.isUncertain === true ? listFinalConditions(scenario, traced) : [];
-  if (first === undefined) return [];
+  if (first === undefined || finalWaitUs(monitor.outcome) >= horizonUs(ensemble)) return [];
 
   const wait = `wait: ${formatDuration(horizonUs(ensemble))}`;
   const text = `the run may have ended before a timeout did, and Zablab couldn't look far enough ahead to tell whether its expectations last. Add "${wait}" to the script to find out`;
   return [{ kind: 'too-early', text, place: first.place, advisedLines: [{ text: wait, position: 'end' }] }];
+}
+
+/** Returns how long the script waited after its last action, and after every fault with `for` had ended. */
+function finalWaitUs({ account: { previous }, quietSince, faultsEndAt }: ExpectationState): number {
+  return quietSince === null ? 0 : quietSince - Math.max(previous?.at ?? 0, faultsEndAt);
 }
 
 function isEndless({ line }: EnteredLine): boolean {
