@@ -121,7 +121,13 @@ function describeClients({ experiment, runs }: Summary, stated: readonly string[
   const isAboutExpiry =
     names.some((each) => each.endsWith(' expired')) ||
     runs.some(({ lines }) => lines.some(({ text }) => text === 'SESSIONEXPIRED'));
-  return isAboutExpiry ? describeClientRules(runs.flatMap(({ clientRules }) => clientRules)).map((text) => [text]) : [];
+  const rules = runs.flatMap(({ clientRules }) => clientRules);
+  if (!isAboutExpiry || rules.length === 0) return [];
+
+  // These needn't be the clients whose sessions expired.
+  const clients = joinFirstFew([...new Set(rules.map(({ client }) => client))]);
+  const lead = `another client library could change the outcome for ${clients}`;
+  return [lead, ...describeClientRules(rules)].map((text) => [text]);
 }
 
 function describeMeasurement(summary: Summary, name: string): Sentence[] {

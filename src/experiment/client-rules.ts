@@ -10,6 +10,7 @@ import type { Run } from '../simulation/run-scenario.ts';
 import { GIVING_UP } from '../text/narration/client.ts';
 
 export interface ClientRule {
+  readonly client: string;
   readonly rule: 'curator' | 'gives-up' | 'keeps-trying';
   readonly preset: string;
 }
@@ -57,8 +58,7 @@ export function makeClientRuleObserver({ scenario, preset, ensemble }: Run): Cli
     }
   };
 
-  const ruleOf = (node: number): ClientRule['rule'] => {
-    const name = clients.find((client) => client.node === node)?.name;
+  const ruleOf = (name: string): ClientRule['rule'] => {
     if (scenario.document.clients?.some((client) => client.name === name && client.curator === true) === true) {
       return 'curator';
     }
@@ -67,7 +67,10 @@ export function makeClientRuleObserver({ scenario, preset, ensemble }: Run): Cli
 
   const finish = (): ClientRule[] => {
     const waiting = [...sessions.values()].flatMap(({ node, doubtfulAt }) => (world.now >= doubtfulAt ? node : []));
-    return [...new Set([...nodes, ...waiting].map(ruleOf))].map((rule) => ({ rule, preset }));
+    const affected = new Set([...nodes, ...waiting]);
+    return clients.flatMap(({ node, name }) =>
+      affected.has(node) ? { client: name, rule: ruleOf(name), preset } : [],
+    );
   };
 
   return { onEvent, finish };

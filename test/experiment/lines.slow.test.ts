@@ -184,14 +184,19 @@ describe('with measurements', () => {
 });
 
 test.for([
-  ['3.8.0', false, 'kill: all', /is 0\. The Java client of 3\.8\.0 keeps trying, as all do before 3\.9\.3/],
+  [
+    '3.8.0',
+    false,
+    'kill: all',
+    /is 0\. Another client .* for app\. The Java client of 3\.8\.0 keeps trying, as all do before 3\.9\.3/,
+  ],
   [
     '3.9.5',
     false,
     'kill: all',
-    /is 1\. The Java client of 3\.9\.5 gives up .*, but clients before 3\.9\.3 keep trying\.$/,
+    /is 1\. Another client .* for app\. The Java client of 3\.9\.5 gives up .*, but clients before 3\.9\.3 keep trying\.$/,
   ],
-  ['3.8.0', true, 'kill: all', /is 1\. Curator gives up/],
+  ['3.8.0', true, 'kill: all', /is 1\. Another client .* for app\. Curator gives up/],
   ['3.9.5', false, 'pause: app', /is 1\.$/],
 ] as const)(
   'an expiry names its client only if it depends on it (%s, curator: %s, %s)',
