@@ -140,7 +140,8 @@ export function checkCondition(text: string, outer: Scope, allowsThreshold = fal
     );
   }
 
-  const near = withoutDoubleNegative(correctCondition(withDollars, forms, isValid), scope);
+  const limit = allowsThreshold ? zeroAsLimit(text, scope) : null;
+  const near = limit ?? withoutDoubleNegative(correctCondition(withDollars, forms, isValid), scope);
   if (near !== null) fail(scope, `unknown condition "${text}". Did you mean "${near}"?`, { swap: [text, near] });
   if (error === UNKNOWN_FORM || error.example === null) {
     explainJoined(text, scope, (part) => (isValid(part) ? part : correctCondition(part, forms, isValid)));
@@ -160,6 +161,15 @@ export function checkCondition(text: string, outer: Scope, allowsThreshold = fal
 
   const closest = searchConditions(text, text.split(' '), scope, isUsable);
   fail(scope, `unknown condition "${text}"`, { choices: listChoices(closest, listNearestForms(text, forms)) });
+}
+
+/** A count has only limits, so `app has no errors` and `app has errors = 0` become `app has errors below 1`. */
+function zeroAsLimit(text: string, { measurements }: Scope): string | null {
+  const [, workload, afterNo, beforeZero] = /^(\S+) has (?:(?:no|0) (\S+)|(\S+) (?:==? )?0)$/.exec(text) ?? [];
+  const measure = afterNo ?? beforeZero;
+  if (measure === undefined || measurements.get(`${workload} ${measure}`) !== 'count') return null;
+
+  return `${workload} has ${measure} below 1`;
 }
 
 /** More forms than this would bury a close match. */

@@ -165,6 +165,13 @@ test('a measurement is suggested only where it works', () => {
   expect(listSuggestions('until: no elections').join()).not.toContain('below');
 });
 
+test.for(['app has lost 0', 'app has lost = 0', 'app has no lost'])('"%s" leads to a limit', (condition) => {
+  const line = `workload: { clients: bob, as: app, do: ls /, rate: 1/s }\n- check: ${condition}`;
+
+  expect(listSuggestions(line)).toEqual([line.replace(condition, 'app has lost below 1')]);
+  expect(listSuggestions(line.replace('lost', 'p99')).join()).not.toContain('p99 below 1');
+});
+
 test('serving can be counted like any other state', async () => {
   const run = (check: string) =>
     zablab(['run', '-'], { stdin: `script: [until: all serving, kill: follower, check: [${check}]]` });
