@@ -145,6 +145,16 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
   });
 
+  test("a failed expectation's explanation opens in view, even below a long story", { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'basics/first-steps', LAPTOP);
+    const script = 'until: all serving, a: create /x 1, kill: leader, until: new leader';
+    await dropText(page, `name: Unmet\nclients: [a]\nscript: [${script}]\nexpect: [/x = 2 on leader]\n`);
+    await titled(page, 'Unmet').waitFor();
+    await button(page, /The end/).click();
+    await storyRows(page).getByText('Why?').click();
+    await expect.poll(() => isInView(storyRows(page).locator('.line-why-cause'))).toBe(true);
+  });
+
   test('a fresh page plays a kill, and then a start, to a rest that shows what each did', async () => {
     const page = await openFast('#s=basics/live-group&seed=1&e=882', { viewport: LAPTOP.viewport });
     await atEvent(page, 882);

@@ -15,7 +15,7 @@ export function LineWhy({ count }: { readonly count: number }): ReactElement {
 
   const { line, place, event, at, mismatch, cause, steps, omitted, remarks, others } = answer.why;
   return (
-    <div className="line-why">
+    <div className="line-why" ref={bringIntoView}>
       <button type="button" className="line-why-failure" onClick={() => goTo(event)}>
         <time>{shortTimeText(at)}</time>
         <span>
@@ -49,6 +49,11 @@ export function LineWhy({ count }: { readonly count: number }): ReactElement {
       )}
     </div>
   );
+}
+
+/** The explanation often opens below the edge of its pane. */
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 /** A fault that never fired has no history, but its result gives the reason. */
