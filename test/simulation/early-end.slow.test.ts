@@ -112,7 +112,7 @@ test("doesn't ask for a wait that the script already has", () => {
     resultOf(head, ['drop: { type: ACK }', ...lines]).warnings.map(({ text }) => text);
 
   expect(warningsOf([])).toContainEqual(expect.stringContaining('Add "wait: 1min"'));
-  expect(warningsOf(['wait: 1min'])).not.toContainEqual(expect.stringContaining('Add "wait'));
+  expect(warningsOf(['wait: 1min'])).toEqual([expect.stringContaining('move them to a "check" line')]);
 });
 
 test("a failed line doesn't fail a final condition that only needs time", () => {

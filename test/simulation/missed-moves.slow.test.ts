@@ -91,6 +91,7 @@ test.for([
   ['checks where the client went', `${LAG}, ${MOVE}, until: "alice is connected to s2, s3"`, ''],
   ['injects a fault elsewhere', `${MOVE}, kill: s2`, ''],
   ['interrupts the move on purpose', `{ ${MOVE}, async: true }, kill: s1`, ''],
+  ['leaves the client no server', `kill: all, ${MOVE}, wait: 3s, check: alice is not connected`, ''],
   ['moves the client again', `${LAG}, ${MOVE}, move: { client: alice, to: s3 }`, ''],
 ])('a script that %s gets no warning', ([, lines, rest]) => {
   expect(play(lines!, 1, rest)).toMatchObject({ warnings: [], isMet: true });

@@ -34,10 +34,17 @@ export function cutShortWarnings(
 export function unsettledWarnings(scenario: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {
   const { settling, traced } = monitor.outcome;
   const [first] = settling?.isUncertain === true ? listFinalConditions(scenario, traced) : [];
-  if (first === undefined || finalWaitUs(monitor.outcome) >= horizonUs(ensemble)) return [];
+  if (first === undefined) return [];
+
+  const problem =
+    "the run may have ended before a timeout did, and Zablab couldn't look far enough ahead to tell whether its expectations last";
+  if (finalWaitUs(monitor.outcome) >= horizonUs(ensemble)) {
+    const text = `${problem}. If the script has waited long enough, move them to a "check" line`;
+    return [{ kind: 'too-early', text, place: first.place }];
+  }
 
   const wait = `wait: ${formatDuration(horizonUs(ensemble))}`;
-  const text = `the run may have ended before a timeout did, and Zablab couldn't look far enough ahead to tell whether its expectations last. Add "${wait}" to the script to find out`;
+  const text = `${problem}. Add "${wait}" to the script to find out`;
   return [{ kind: 'too-early', text, place: first.place, advisedLines: [{ text: wait, position: 'end' }] }];
 }
 

@@ -20,8 +20,6 @@ export interface PendingMove {
   readonly server: number;
   /** Until then, a connection is the result of an earlier attempt. */
   readonly hasDialed: boolean;
-  /** Whether the attempt to reach the named server has failed. */
-  readonly hasFailed: boolean;
   /** Whether the server has turned a client away for having seen a newer zxid. */
   readonly wasServerBehind: boolean;
   /** The first line that has injected a fault since. */
@@ -49,9 +47,10 @@ export function followMoveLines(
 
   const others = moves.filter(({ client }) => client !== action.node);
   if (checksOutcome(scenario, line)) return others;
-
-  const progress = { hasDialed: false, hasFailed: false, wasServerBehind: false, fault: null };
-  return [...others, { line, client: action.node, server: action.server, ...progress }];
+  return [
+    ...others,
+    { line, client: action.node, server: action.server, hasDialed: false, wasServerBehind: false, fault: null },
+  ];
 }
 
 /** Call this for each note, with the node at which it happened. */
@@ -76,17 +75,16 @@ export function followMoves(moves: readonly PendingMove[], node: number, note: E
     return { moves: others, warning: null };
   }
 
-  if (hasFailed) return { moves: [...others, { ...move, hasFailed }], warning: null };
   if (note.type !== 'client-state' || note.state !== 'CONNECTED' || !move.hasDialed) return { moves, warning: null };
 
   const hasArrived = note.server === move.server;
   return { moves: others, warning: hasArrived ? null : missedMoveWarning(move, 'ended on another server') };
 }
 
-/** Call this when the run ends. A client that was turned away may still be waiting to try the next server. */
+/** Call this when the run ends. A client that a lagging server refused may still be waiting to try the next one. */
 export function unfinishedMoveWarning(move: PendingMove): RunWarning | null {
   if (move.fault !== null) return interruptedMoveWarning(move);
-  return move.hasFailed ? missedMoveWarning(move, `left ${move.line.value.client} disconnected`) : null;
+  return move.wasServerBehind ? missedMoveWarning(move, `left ${move.line.value.client} disconnected`) : null;
 }
 
 /**
