@@ -145,14 +145,18 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
   });
 
-  test("a failed expectation's explanation opens in view, even below a long story", { tags: ['full'] }, async () => {
+  test("a failed expectation's explanation opens in view, even after scrolling", { tags: ['full'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
-    const script = 'until: all serving, a: create /x 1, kill: leader, until: new leader';
+    const failover = '{ kill: leader, as: old }, until: new leader, start: old, until: all serving';
+    const script = `until: all serving, a: create /x 1, ${failover}, ${failover}`;
     await dropText(page, `name: Unmet\nclients: [a]\nscript: [${script}]\nexpect: [/x = 2 on leader]\n`);
     await titled(page, 'Unmet').waitFor();
     await button(page, /The end/).click();
-    await storyRows(page).getByText('Why?').click();
-    await expect.poll(() => isInView(storyRows(page).locator('.line-why-cause'))).toBe(true);
+    const why = page.locator('.story-verdict').getByText('Why?');
+    // Story follows the present by itself, until its reader scrolls.
+    await why.evaluate((summary) => summary.scrollIntoView({ block: 'end' }));
+    await why.click();
+    await expect.poll(() => isInView(storyRows(page).locator('.line-why li').last())).toBe(true);
   });
 
   test('a fresh page plays a kill, and then a start, to a rest that shows what each did', async () => {
