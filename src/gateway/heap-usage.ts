@@ -1,11 +1,13 @@
 /** Measures this process's heap against its limit. */
 
-import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString, type HeapSpaceInfo } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { oldGenerationLimitBytes } from './heap-limit.ts';
 
 /** Usable fraction of the heap limit. Closer to it, the engine spends its time on garbage collection and finally aborts. */
 export const USABLE_HEAP_FRACTION = 0.92;
+/** The gap to the usable fraction leaves room for garbage, so that a nearly full heap isn't collected at every look. */
+const OVERFLOW_HEAP_FRACTION = 0.96;
 
 export function heapLimitBytes(): number {
   return oldGenerationLimitBytes({
@@ -29,8 +31,17 @@ export function withoutReserve(limitBytes: number): number {
  * and large objects do not fit into them.
  */
 export function oldGenerationBytes(): number {
-  const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
+  const spaces = getHeapSpaceStatistics().filter((space) => !isYoung(space));
   return spaces.reduce((bytes, { space_size }) => bytes + space_size, 0);
+}
+
+function youngObjectBytes(): number {
+  const spaces = getHeapSpaceStatistics().filter(isYoung);
+  return spaces.reduce((bytes, { space_used_size }) => bytes + space_used_size, 0);
+}
+
+function isYoung({ space_name }: HeapSpaceInfo): boolean {
+  return space_name.startsWith('new_');
 }
 
 /**
@@ -39,7 +50,9 @@ export function oldGenerationBytes(): number {
  */
 export function isHeapFull(limitBytes: number): boolean {
   const isOverLimit = (): boolean => oldGenerationBytes() >= USABLE_HEAP_FRACTION * limitBytes;
-  if (!isOverLimit()) return false;
+  // One collection can promote the whole young generation, which takes a small heap from half full to past its limit.
+  const couldOverflow = oldGenerationBytes() + youngObjectBytes() >= OVERFLOW_HEAP_FRACTION * limitBytes;
+  if (!couldOverflow && !isOverLimit()) return false;
 
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
