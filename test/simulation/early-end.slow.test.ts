@@ -106,13 +106,19 @@ test('says so if the look stops before the timeouts', () => {
   ]);
 });
 
-test("doesn't ask for a wait that the script already has", () => {
+test('a script that already has the advised wait is told how to end its run', () => {
   const head = `${EPHEMERAL}\nensemble: { tickTime: 20ms, maxSessionTimeout: 40s }\nclients: [{ name: ann, timeout: 40s }, bob]`;
-  const warningsOf = (lines: string[]) =>
-    resultOf(head, ['drop: { type: ACK }', ...lines]).warnings.map(({ text }) => text);
+  const adviceFor = (lines: string[]) =>
+    resultOf(head, ['drop: { type: ACK }', ...lines]).warnings.map(({ text }) => /"(.*?)"/.exec(text)![1]!);
 
-  expect(warningsOf([])).toContainEqual(expect.stringContaining('Add "wait: 1min"'));
-  expect(warningsOf(['wait: 1min'])).toEqual([expect.stringContaining('move them to a "check" line')]);
+  expect(adviceFor([])).toEqual(['wait: 1min']);
+
+  const [until] = adviceFor(['wait: 1min']);
+  expect(until).toMatch(/^until: /);
+  expect(resultOf(`${head}\n${until}`, ['drop: { type: ACK }', 'wait: 1min'])).toMatchObject({
+    ok: true,
+    warnings: [],
+  });
 });
 
 test("a failed line doesn't fail a final condition that only needs time", () => {

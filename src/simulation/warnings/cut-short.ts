@@ -39,7 +39,8 @@ export function unsettledWarnings(scenario: Scenario, { ensemble, monitor }: Sce
   const problem =
     "the run may have ended before a timeout did, and Zablab couldn't look far enough ahead to tell whether its expectations last";
   if (finalWaitUs(monitor.outcome) >= horizonUs(ensemble)) {
-    const text = `${problem}. If the script has waited long enough, move them to a "check" line`;
+    const end = formatDuration(Math.ceil(ensemble.world.now / 1_000_000) * 1_000_000);
+    const text = `${problem}. If the script has waited long enough, add "until: ${end}" beside "script"`;
     return [{ kind: 'too-early', text, place: first.place }];
   }
 
