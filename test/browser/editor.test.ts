@@ -147,6 +147,19 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => shown(page)).toContain('name: My partition');
   });
 
+  test("a refused line doesn't inherit the result of the line that it was split from", { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    const resultsOn = (text: string) => page.locator('.cm-line', { hasText: text }).locator('.cm-result');
+    await openScript(page);
+    await rewrite(page, 'script:\n  - until: all serving\nexpect:\n  - leader elected');
+    await resultsOn('leader elected').waitFor();
+
+    await page.keyboard.insertText('\n  - /x exists on all');
+    await page.getByText('Error on line 5').waitFor();
+    expect(await resultsOn('/x exists on all').count()).toBe(0);
+    expect(await resultsOn('all serving').count()).toBe(1);
+  });
+
   test("a line's result runs the text and goes to its moment, and Run stays there", async () => {
     const page = await openAt(100, 'basics/first-steps', { viewport: { width: 1366, height: 650 } });
     const resultOf = (text: string) => editor(page).locator('.cm-line', { hasText: text }).getByRole('button');

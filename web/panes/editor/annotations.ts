@@ -32,12 +32,13 @@ export const checkAgain = StateEffect.define();
 const setCheckResult = StateEffect.define<ScenarioCheckResult>();
 
 export function annotationExtension(events: AnnotationEvents): Extension {
-  const field = (draw: (checked: ScenarioCheckResult, doc: Text) => DecorationSet | null) =>
+  const field = (draw: (checked: ScenarioCheckResult, doc: Text, drawn: DecorationSet) => DecorationSet) =>
     StateField.define<DecorationSet>({
       create: () => Decoration.none,
       update: (drawn, { effects, changes, newDoc }) => {
         const checked = effects.find((effect) => effect.is(setCheckResult));
-        return (checked === undefined ? null : draw(checked.value, newDoc)) ?? drawn.map(changes);
+        const moved = drawn.map(changes);
+        return checked === undefined ? moved : draw(checked.value, newDoc, moved);
       },
     });
   const errors = field((checked, doc) =>
@@ -46,9 +47,10 @@ export function annotationExtension(events: AnnotationEvents): Extension {
       true,
     ),
   );
-  // While the text has an error, the results of the last valid text stay.
-  const results = field((checked, doc) =>
-    checked.errors.length === 0 ? Decoration.set(resultMarks(checked, doc, events), true) : null,
+  const results = field((checked, doc, drawn) =>
+    checked.errors.length === 0
+      ? Decoration.set(resultMarks(checked, doc, events), true)
+      : onUnchangedLines(drawn, doc),
   );
   return [
     errors,
@@ -124,7 +126,7 @@ function resultMarks(
     (number) => number >= 1 && number <= doc.lines,
   );
   return lines.flatMap((number) => {
-    const { from, to, length } = doc.line(number);
+    const { from, to, length, text: lineText } = doc.line(number);
     const step = stepAt.get(number);
     const result = resultAt.get(number);
     const { problem = '', warning = '', advisedLines = [] } = result ?? {};
@@ -141,7 +143,7 @@ function resultMarks(
     const widget = new Widget(key, (view) => lineEndControls(view, { length, result, step }, events));
     const advice = advisedLines.map(({ text }) => `- ${text}`).join('\n');
     return [
-      Decoration.widget({ widget, side: 1 }).range(to),
+      Decoration.widget({ widget, side: 1, lineText }).range(to),
       ...(step?.isOn === false ? [Decoration.line({ class: 'cm-off' }).range(from)] : []),
       ...(problem === '' ? [] : [failureNotice(problem, number, doc)]),
       ...(warning === ''
@@ -149,6 +151,17 @@ function resultMarks(
         : [widgetBelowLine(to, doc, [warning, advice], (view) => warningNotice(view, warning, advice, events))]),
     ];
   });
+}
+
+/** While the text has an error, a result of the last valid text stays only beside the line that produced it. */
+function onUnchangedLines(marks: DecorationSet, doc: Text): DecorationSet {
+  const unchanged = new Set<number>();
+  marks.between(0, doc.length, (from, _, { spec }: { readonly spec: { readonly lineText?: string } }) => {
+    const { number, text } = doc.lineAt(from);
+    if (spec.lineText === text) unchanged.add(number);
+  });
+
+  return marks.update({ filter: (from) => unchanged.has(doc.lineAt(from).number) });
 }
 
 /** Any edit can change the answer to Why?, so the whole run is part of the key. */
