@@ -178,6 +178,17 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, 'Saved. Alice has her confirmation.').waitFor();
   });
 
+  test('Start over is in view on a small laptop', { tags: ['full'] }, async () => {
+    const page = await open('', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+    await press(page, 'Kill the leader');
+    await headline(page, 'You killed s3. They still remember.').waitFor();
+    await press(page, /^Now kill/);
+    await headline(page, /^No answer/).waitFor();
+
+    const { y, height } = (await page.getByRole('button', { name: 'Start over' }).boundingBox())!;
+    expect(y + height).toBeLessThanOrEqual(650);
+  });
+
   describe.for(sampleOf(SCREENS, 1))('%s, %i wide', ([colorScheme, width, height]) => {
     test("the home page passes axe, doesn't overflow, and skips no step with reduced motion", async () => {
       const page = await open('', { colorScheme, viewport: { width, height }, reducedMotion: 'reduce' });
