@@ -16,7 +16,7 @@ import {
 } from './tidy/layers.ts';
 import { oneWriter } from './tidy/outputs.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
-import { noPathnames, unportableNames } from './tidy/portability.ts';
+import { noPathnames, onlyBrowsersBuiltIns, unportableNames } from './tidy/portability.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
 import { addressesIn, missingFromLock, repositoryFiles, textOf } from './tidy/repository.ts';
 import { casts, noBarrels, noMarks, refusedTypeScript, shortFiles, shortFunctions } from './tidy/shape.ts';
@@ -66,6 +66,7 @@ describe('tidy', () => {
   for (const rule of shapeRules) test(rule.name, () => holds(rule, [...code, ...tests]));
   for (const rule of testRules) test(rule.name, () => holds(rule, tests));
   test(noPathnames.name, () => holds(noPathnames, [...code, ...tests, ...scripts]));
+  test(onlyBrowsersBuiltIns.name, () => holds(onlyBrowsersBuiltIns, code));
 
   test('Windows and macOS accept the name of every file', () => {
     expect(unportableNames(files)).toEqual([]);
@@ -139,7 +140,14 @@ describe('tidy', () => {
 });
 
 describe('a rule bites', () => {
-  for (const { name, check, bad, good } of [...layerRules, ...pureRules, ...shapeRules, ...testRules, noPathnames]) {
+  for (const { name, check, bad, good } of [
+    ...layerRules,
+    ...pureRules,
+    ...shapeRules,
+    ...testRules,
+    noPathnames,
+    onlyBrowsersBuiltIns,
+  ]) {
     test(`${name}: tried on samples`, () => {
       for (const sample of bad) expect(check(parseSample(sample)), JSON.stringify(sample)).toHaveLength(1);
       for (const sample of good) expect(check(parseSample(sample)), JSON.stringify(sample)).toEqual([]);

@@ -19,8 +19,7 @@ const place = root;
 
 keepFocus();
 
-let markReady: () => void;
-const workbenchReady = new Promise<void>((resolve) => (markReady = resolve));
+const { promise: workbenchReady, resolve: markReady } = Promise.withResolvers<void>();
 
 listenToDrops((dropped) => {
   // The home page can't show dropped files, so switch to a page that doesn't open a run of its own.

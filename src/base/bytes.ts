@@ -52,16 +52,12 @@ export function utf8OfBytes(bytes: Bytes): string {
 /** Reads pairs of hex digits. Throws InternalError on anything else. */
 export function bytesOfHex(hex: string): Bytes {
   assert(/^([0-9a-f]{2})*$/i.test(hex), () => `'${hex}' is not pairs of hex digits`);
-  let units = '';
-  for (let i = 0; i < hex.length; i += 2) units += String.fromCharCode(parseInt(hex.slice(i, i + 2), 16));
-  return brandOf(units);
+  return bytesOfArray(Uint8Array.fromHex(hex));
 }
 
 /** Lowercase hex, two digits a byte. */
 export function hexOfBytes(bytes: Bytes): string {
-  let hex = '';
-  for (let i = 0; i < bytes.length; i++) hex += byteAt(bytes, i).toString(16).padStart(2, '0');
-  return hex;
+  return arrayOfBytes(bytes).toHex();
 }
 
 export function bytesLength(bytes: Bytes): number {

@@ -229,7 +229,7 @@ class VirtualMachine<S extends Breakpoint> {
     byte(from);
     const request = int(from);
     const listener = this.#requests.get(request);
-    if (listener === undefined) this.#early.set(request, [...(this.#early.get(request) ?? []), from]);
+    if (listener === undefined) this.#early.getOrInsert(request, []).push(from);
     else listener(from);
   }
 

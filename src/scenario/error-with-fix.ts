@@ -123,7 +123,7 @@ function replaceWord(value: unknown, swap: readonly [string, string]): unknown {
     return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, replaceWord(each, swap)]));
   }
 
-  const word = new RegExp(`(?<![\\w/.-])${swap[0].replace(/[^\w\s]/g, '\\$&')}(?![\\w/.-])`, 'g');
+  const word = new RegExp(`(?<![\\w/.-])${RegExp.escape(swap[0])}(?![\\w/.-])`, 'g');
   return String(value).replace(word, () => swap[1]);
 }
 

@@ -36,8 +36,7 @@ function writeFiles(): string {
 /** Serves the built page with a directory until the test ends. Resolves to its URL. */
 async function serveCourse(built: string, include: string): Promise<string> {
   const printed = { out: '', err: '' };
-  let stop = (): void => undefined;
-  const interrupt = new Promise<void>((resolve) => (stop = resolve));
+  const { promise: interrupt, resolve: stop } = Promise.withResolvers<void>();
   const ended = pageCommand({ port: '0', include }, memoryTerminal(printed, { interrupt }), built);
   onTestFinished(async () => {
     stop();

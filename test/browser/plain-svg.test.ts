@@ -25,7 +25,7 @@ async function save(page: Page, pane: string, format: string): Promise<Buffer> {
 /** Returns the shares of the picture's pixels that are light, and that are dark. */
 function measureInk(page: Page, png: Buffer): Promise<{ light: number; dark: number }> {
   return page.evaluate(async (bytes) => {
-    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(bytes), (each) => each.charCodeAt(0))]));
+    const image = await createImageBitmap(new Blob([Uint8Array.fromBase64(bytes)]));
     const pen = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
     pen.drawImage(image, 0, 0);
 

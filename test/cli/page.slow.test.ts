@@ -14,8 +14,7 @@ function aPage() {
 
 test('page serves on localhost only, until Ctrl-C', async () => {
   const printed = { out: '', err: '' };
-  let interrupt = (): void => undefined;
-  const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
+  const { promise: interrupted, resolve: interrupt } = Promise.withResolvers<void>();
   const ended = pageCommand({ port: '0' }, memoryTerminal(printed, { interrupt: interrupted }), aPage());
   await expect.poll(() => printed.out).toMatch(/^http:\/\/127\.0\.0\.1:\d+\//);
   expect(printed.err).toContain('what you saved on the usual port, 4173, stays there');

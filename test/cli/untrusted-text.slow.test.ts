@@ -124,8 +124,7 @@ describe('control characters in untrusted text are escaped', () => {
 
   test('serve, and fault of what it serves', async () => {
     const printed = { out: '', err: '' };
-    let interrupt: () => void = () => undefined;
-    const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
+    const { promise: interrupted, resolve: interrupt } = Promise.withResolvers<void>();
     const served = runInTerminal(
       ['serve', file, '--port', '0', '--control-port', '0'],
       memoryTerminal(printed, { interrupt: interrupted }),

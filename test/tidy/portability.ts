@@ -1,4 +1,4 @@
-// Rules that keep the project working in any folder, and on file systems other than Linux's.
+// Rules that keep the project working in any folder, on file systems other than Linux's, and in the tested browsers.
 
 import { finding, isNode, memberNameOf, nameOf, nodesOf, type Finding, type Node, type Rule } from './source.ts';
 
@@ -36,3 +36,25 @@ export function unportableNames(paths: readonly string[]): Finding[] {
   const byLowerCase = new Map(paths.map((path) => [path.toLowerCase(), path]));
   return paths.filter((path) => REFUSED_BY_WINDOWS.test(path) || byLowerCase.get(path.toLowerCase()) !== path);
 }
+
+/** The web UI loads nothing from these folders. */
+const NODE_ONLY = /^(src\/(cli|gateway|node|real-server)|scripts|test)\//;
+
+/** The compiler's `lib` has these for Node's sake, so it can't object to them in the web UI. */
+const NOT_IN_BROWSERS = /^getOrInsert(Computed)?$/;
+
+export const onlyBrowsersBuiltIns: Rule = {
+  name: 'code that may run in a browser does without getOrInsert',
+  check: (sources) =>
+    sources
+      .filter(({ path, text }) => !NODE_ONLY.test(path) && text.includes('getOrInsert'))
+      .flatMap((source) =>
+        nodesOf(source.program)
+          .filter(({ node }) => NOT_IN_BROWSERS.test(memberNameOf(node) ?? ''))
+          .map(({ node }) =>
+            finding(source, node.start, 'use get and set, because Firefox ESR 140 has no getOrInsert'),
+          ),
+      ),
+  bad: [{ 'web/a.ts': 'rows.getOrInsert(key, []);' }, { 'src/library/a.ts': 'rows.getOrInsertComputed(key, make);' }],
+  good: [{ 'src/cli/a.ts': 'rows.getOrInsert(key, []);' }],
+};

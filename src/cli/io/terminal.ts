@@ -5,13 +5,15 @@
 
 import { fstatSync, writeFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import { escapeControlChars } from '../../base/text.ts';
 import { wrapWords } from '../../base/wrap-words.ts';
 import { EXIT_CODE } from './exit-code.ts';
 
-export type Colors = ReturnType<typeof pc.createColors>;
+type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow';
+
+export type Colors = Readonly<Record<Style, (text: string) => string>>;
 
 export interface Terminal {
   readonly out: (text: string) => void;
@@ -56,8 +58,7 @@ const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Returns the terminal of this process. A second Ctrl-C ends the process at once. */
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
-  // isTTY is undefined for a stream that is no terminal, despite its type. picocolors would then decide by the CI
-  // environment.
+  // isTTY is undefined for a stream that is no terminal, despite its type.
   const outIsTerminal = Boolean(stdout.isTTY);
   const errIsTerminal = Boolean(stderr.isTTY);
   let interrupts = 0;
@@ -98,7 +99,7 @@ export function processTerminal(): Terminal {
     data: out,
     outWidth: widthOf(stdout),
     errWidth: widthOf(stderr),
-    colors: pc.createColors(outIsTerminal && pc.isColorSupported),
+    colors: makeColors(outIsTerminal && allowsColor(process.env)),
     outIsTerminal,
     errIsTerminal,
     isUnderNpx:
@@ -119,6 +120,25 @@ export function processTerminal(): Terminal {
       }),
     noteLostOutput,
   };
+}
+
+export function makeColors(isEnabled: boolean): Colors {
+  const painter = (style: Style) => (text: string) =>
+    isEnabled ? styleText(style, text, { validateStream: false }) : text;
+
+  return {
+    bold: painter('bold'),
+    dim: painter('dim'),
+    green: painter('green'),
+    red: painter('red'),
+    yellow: painter('yellow'),
+  };
+}
+
+/** Whether a terminal gets colors. Node's own check would refuse them in any terminal or CI that it doesn't know. */
+function allowsColor({ NO_COLOR, FORCE_COLOR, CI, TERM }: NodeJS.ProcessEnv): boolean {
+  if (NO_COLOR) return false;
+  return Boolean(FORCE_COLOR || CI) || process.platform === 'win32' || TERM !== 'dumb';
 }
 
 let isOutputLost = false;

@@ -222,7 +222,7 @@ function measurementsText({ measurements }: RunResult): string {
   for (const measurement of measurements) {
     const [group = '', ...rest] =
       measurement.requests === undefined ? [escapeControlChars(measurement.name)] : measurement.name.split(' ');
-    rows.set(group, [...(rows.get(group) ?? []), [...rest, describeMeasurement(measurement)].join(' ')]);
+    rows.getOrInsert(group, []).push([...rest, describeMeasurement(measurement)].join(' '));
   }
   return `Measurements:\n${formatTable([...rows].map(([group, cells]) => [group, cells.join(', ')]))}`;
 }

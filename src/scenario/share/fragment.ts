@@ -77,8 +77,7 @@ async function pack(text: string): Promise<string> {
 }
 
 function toBase64Url(bytes: Uint8Array): string {
-  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
 }
 
 async function unpack(packed: string, expected: PackedPart, isChanged: boolean): Promise<string> {
@@ -92,8 +91,7 @@ async function unpack(packed: string, expected: PackedPart, isChanged: boolean):
 
 function bytesOf(packed: string): Uint8Array<ArrayBuffer> | null {
   try {
-    const binary = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-    return Uint8Array.from(binary, (character) => character.charCodeAt(0));
+    return Uint8Array.fromBase64(packed, { alphabet: 'base64url' });
   } catch {
     return null;
   }

@@ -117,7 +117,7 @@ function findMeant({ source, wanted, mayBeAbsent }: CheckTerm, texts: readonly s
 function isSpelledOut({ source, wanted, mayBeAbsent }: CheckTerm, { document, lines }: Scenario): boolean {
   if (!mayBeAbsent || source.is === 'note-field' || source.is === 'node') return false;
 
-  const escaped = wanted.replaceAll(/[^\w\s]/g, '\\$&');
+  const escaped = RegExp.escape(wanted);
   const [asWord, asString] = [new RegExp(`(?<![\\w/-])${escaped}(?![\\w-])`), new RegExp(`['"\`]${escaped}['"\`]`)];
   const isRequested = lines.some(
     ({ verb, text }) => (verb === 'operation' || verb === 'workload') && asWord.test(text),

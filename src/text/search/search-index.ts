@@ -234,6 +234,6 @@ function findByStems(text: string, wanted: readonly string[]): string | null {
 
 /** Matches the words in sequence, separated by anything except letters and digits. */
 function phrasePattern(words: readonly string[]): RegExp {
-  const escaped = words.map((word) => word.replaceAll('.', String.raw`\.`));
+  const escaped = words.map((word) => RegExp.escape(word));
   return new RegExp(String.raw`(?<![\p{L}\p{N}])${escaped.join(String.raw`[^\p{L}\p{N}]+`)}(?![\p{L}\p{N}])`, 'iu');
 }

@@ -83,8 +83,7 @@ describe('running a directory of scenarios', () => {
 
   test('--watch runs again when a file is saved', async () => {
     const printed = { out: '', err: '' };
-    let interrupt = (): void => undefined;
-    const ctrlC = new Promise<void>((resolve) => (interrupt = resolve));
+    const { promise: ctrlC, resolve: interrupt } = Promise.withResolvers<void>();
     const ended = runSeveralCommand([at('deeper')], { watch: true }, memoryTerminal(printed, { interrupt: ctrlC }));
     await expect.poll(() => printed.err, { timeout: 20_000 }).toContain('watching for changes');
     expect(printed.out).toContain('0 passed, 1 failed');

@@ -30,8 +30,7 @@ interface Command {
 /** Starts `zablab serve` on free ports and waits until it is ready. */
 async function serve(...argv: string[]): Promise<Command> {
   const printed = { out: '', err: '' };
-  let interrupt: () => void = () => undefined;
-  const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
+  const { promise: interrupted, resolve: interrupt } = Promise.withResolvers<void>();
   const command = runInTerminal(
     ['serve', '--port', '0', '--control-port', '0', ...argv],
     memoryTerminal(printed, { interrupt: interrupted }),
