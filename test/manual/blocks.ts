@@ -47,13 +47,8 @@ export function commandsOf(code: string): { command: string; shown: string }[] {
  * text.
  */
 export function isAsShown(shown: string, output: string): boolean {
+  const escape = (text: string): string => RegExp.escape(text);
   const lineOf = (line: string): string =>
-    line.trim() === '…'
-      ? '(?:.*\n)*?'
-      : `${line
-          .trimEnd()
-          .split('…')
-          .map((part) => RegExp.escape(part))
-          .join('.*')} *\n`;
+    line.trim() === '…' ? '(?:.*\n)*?' : `${line.trimEnd().split('…').map(escape).join('.*')} *\n`;
   return new RegExp(`^\n*${shown.split('\n').map(lineOf).join('')}\n*$`).test(`${output.trimEnd()}\n`);
 }
