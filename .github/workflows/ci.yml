@@ -11,6 +11,7 @@ permissions:
 jobs:
   quick:
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 15
     strategy:
       fail-fast: false
       matrix:
@@ -22,7 +23,8 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci
-      - run: npm run check
+      - run: npm run lint:all
+      - run: npm test
 
   # .ci/run installs Debian's packages, so it runs in a Debian container.
   tiers:
@@ -31,6 +33,7 @@ jobs:
       image: node:26-bookworm
       # Otherwise process 1 is `tail`, which reaps no orphans, so a killed process would seem alive.
       options: --init
+    # This limit is what keeps CI from growing. If a job reaches it, sample its slowest files instead of raising it.
     timeout-minutes: 45
     strategy:
       fail-fast: false

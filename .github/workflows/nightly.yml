@@ -1,4 +1,4 @@
-name: Full test run
+name: Soak
 
 on:
   schedule:
@@ -10,24 +10,20 @@ permissions:
 
 jobs:
   # .ci/run installs Debian's packages, so it runs in a Debian container.
-  parts:
+  soak:
     runs-on: ubuntu-latest
     container:
       image: node:26-bookworm
       # Otherwise process 1 is `tail`, which reaps no orphans, so a killed process would seem alive.
       options: --init
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [1, 2, 3, 4, 5]
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run full --part=${{ matrix.part }}/${{ strategy.job-total }}
+      - run: bash .ci/run soak --minutes=30
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: failures-${{ matrix.part }}
+          name: failures
           path: test-results/failures
           if-no-files-found: ignore

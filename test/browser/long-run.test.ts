@@ -1,4 +1,4 @@
-// A long run in the page, with a million events in the full run. Only memory is asserted, because it doesn't depend on
+// A long run in the page, with a million events in the soak. Only memory is asserted, because it doesn't depend on
 // the machine's load. figures.measure.ts has the timings.
 
 import { expect, test } from 'vitest';

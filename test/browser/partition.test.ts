@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
-import { sampleWhere } from '../support/sample.ts';
+import { sampleWhere, SEED } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
@@ -25,8 +25,7 @@ const SIZES = Array.from({ length: 13 }, (_, i) => i + 3);
 
 function randomScenario(servers: number): string {
   let draws = 0;
-  const below = (n: number): number =>
-    drawBelow(makeKey(`${servers} ${process.env['ZABLAB_SEED'] ?? 1}`), streamOf('stage'), draws++, n);
+  const below = (n: number): number => drawBelow(makeKey(`${servers} ${SEED}`), streamOf('stage'), draws++, n);
   const names = Array.from({ length: servers }, (_, i) => `s${i + 1}`);
   const sideCount = 2 + Number(below(3) === 0);
   const sides = Array.from({ length: sideCount }, (): string[] => []);

@@ -17,7 +17,7 @@ export interface Played {
 }
 
 export interface Check {
-  /** Whether CI plays the case. The full run plays them all. */
+  /** Whether CI plays the case. The soak plays them all. */
   readonly isSampled: (setup: SetupName, subject: Subject, one: Case) => boolean;
   readonly onCase: (played: Played) => Promise<void>;
   readonly afterSubject: (setup: SetupName, subject: Subject) => void;

@@ -1,4 +1,4 @@
-// Compares the recordings with the real server. `npm run conformance:record` records them again; `npm run test:all`
+// Compares the recordings with the real server. `npm run conformance:record` records them again; `npm run soak`
 // checks that they are still correct. ZABLAB_RELEASE=3.9.4 with ZABLAB_CLASSPATH='/opt/zookeeper-3.9.4/lib/*' selects
 // another release than Debian's.
 

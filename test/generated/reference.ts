@@ -11,7 +11,7 @@ import { SESSION_PROMISES } from '../properties/session-promises.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 import { code, table, type Row } from './markdown.ts';
 
-/** The tests are in test/properties: liveness.test.ts, stuck.test.ts, failure-cause.test.ts, and `boundaries`. */
+/** The tests are in test/properties: liveness.test.ts, stuck.slow.test.ts, failure-cause.test.ts, and `boundaries`. */
 const ORDINARY_CAUSES = `The checks of progress also allow for how ZooKeeper works:
 
 | ID | Excused | Only if |

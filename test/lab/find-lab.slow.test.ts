@@ -54,24 +54,20 @@ test.for(sampleOf([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)], 1))(
   },
 );
 
-test(
-  'an answer loses points if it relies on luck, is too long, or has an invalid near miss',
-  { tags: ['full'] },
-  async () => {
-    const source = solutionFor(
-      ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
-      [
-        ['power-loss: all', 'power-loss: s1'],
-        ['- kill: all', '- wait: 1ms\n  - kill: all'],
-        ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
-        ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
-      ],
-    );
-    const { marks } = await gradeOf('find', source, 0);
-    expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
-    await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
-  },
-);
+test('an answer loses points if it relies on luck, is too long, or has an invalid near miss', async () => {
+  const source = solutionFor(
+    ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
+    [
+      ['power-loss: all', 'power-loss: s1'],
+      ['- kill: all', '- wait: 1ms\n  - kill: all'],
+      ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
+      ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
+    ],
+  );
+  const { marks } = await gradeOf('find', source, 0);
+  expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
+  await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
+});
 
 test('a script gets no points if it also violates an invariant without the bug', async () => {
   const lies = ['s1', 's2', 's3'].map((server) => `disk: { server: ${server}, lying: true }`).join('\n  - ');

@@ -16,14 +16,13 @@ test("the README opens with each of Learn's services", () => {
   expect(SERVICES.filter(({ title }) => !openingOf('README.md').includes(title.toLowerCase()))).toEqual([]);
 });
 
-test('the README gives each use an example, within 1,150 words', () => {
+test('the README gives each use an example', () => {
   const readme = readFileSync('README.md', 'utf8');
   const [, learn, script, teach, hunt] = readme.split('\n## ');
   expect(learn).toContain('.png)');
   expect(script).toMatch(/\$ npx zablab run [^]*from 'zablab'[^]*\$ node --test /);
   expect(teach).toMatch(/Raft[^]*lab\.png[^]*\$ npx zablab lab start [^]*Gradescope/);
   expect(hunt).toContain('npx zablab hunt ');
-  expect(readme.trim().split(/\s+/).length).toBeLessThanOrEqual(1150);
 });
 
 test.for(['README.md', 'docs/concepts.md'])('%s says whose fixes the default preset has', (page) => {

@@ -1,4 +1,4 @@
-// Rules that hold for the figures of any run, checked on generated scenarios. ZABLAB_SEED picks other ones.
+// Rules that hold for the figures of any run, checked on generated scenarios. The soak picks other ones.
 
 import { expect, test } from 'vitest';
 import { exportMeasurements } from '../../src/experiment/json.ts';
@@ -15,9 +15,9 @@ import { formatOutage } from '../../web/text/metrics.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch } from '../../web/worker/session.ts';
 import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
-import { repeats } from '../support/sample.ts';
+import { repeats, SEED } from '../support/sample.ts';
 
-const SEEDS = Array.from({ length: repeats(50, 4) }, (_, i) => 50 * Number(process.env['ZABLAB_SEED'] ?? 1) + i);
+const SEEDS = Array.from({ length: repeats(50, 4) }, (_, i) => 50 * SEED + i);
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
 
 function simulate(text: string, untilUs?: number) {

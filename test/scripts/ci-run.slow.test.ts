@@ -22,7 +22,9 @@ function runCi(tiers: string[] = [], failing = '') {
 test('CI runs every tier, with the download limits right after the quick tests', () => {
   const { calls } = runCi();
   expect(calls.slice(0, 3)).toEqual(['npm run lint:all', 'npm test', 'npx vitest run --mode downloads']);
-  expect(calls.slice(2).flatMap((call) => tiersOfMode(call.split(' ').at(-1)!))).toEqual(tiersOfMode('rest'));
+
+  const longTiers = calls.slice(2).flatMap((call) => tiersOfMode(call.split(' ').at(-1)!));
+  expect(['lint', 'quick', ...longTiers]).toEqual(tiersOfMode('all'));
 });
 
 test('CI runs the quick tier in a folder with a space and a non-ASCII letter', () => {
@@ -34,9 +36,13 @@ test('CI runs one tier alone, and refuses an unknown one', () => {
   expect(runCi(['browsers'])).toMatchObject({ status: 2, calls: [] });
 });
 
-test('an option goes to the long tiers, or to the full run', () => {
+test('an option goes to the long tiers, or to the soak', () => {
   expect(runCi(['slow', '--shard=1/4']).calls).toEqual(['npx vitest run --mode slow --shard=1/4']);
-  expect(runCi(['full', '--part=2/5']).calls).toEqual(['npm run test:all -- --part=2/5']);
+  expect(runCi(['soak', '--minutes=5']).calls).toEqual(['npm run soak -- --minutes=5']);
+});
+
+test('CI prints its time, also after a failure', () => {
+  for (const failing of ['', 'npx']) expect(runCi(['slow'], failing).stdout).toMatch(/^CI took \d+ min \d+ s\.\n$/m);
 });
 
 test('a failed check ends CI, although tools are being installed beside it', () => {

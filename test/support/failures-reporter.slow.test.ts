@@ -13,8 +13,7 @@ test('divides', () => {});`;
 
 function outputOf(mode: string, files: Record<string, string>, variables = {}): string {
   const root = newFolder();
-  mkdirSync(join(root, 'test/support'), { recursive: true });
-  writeFileSync(join(root, 'test/support/durations.json'), '{ "test/good.test.js": { "cpu": 0 } }');
+  mkdirSync(join(root, 'test'));
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   writeFileSync(
@@ -46,7 +45,7 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
   expect(output).not.toMatch(/good\.test|chatter|✓/);
 });
 
-test('a test with the tag "full" is skipped and counted, except in the full run', () => {
+test('a test with the tag "full" is skipped and counted, except in the soak', () => {
   const files = {
     'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['full'] }, () => {});",
   };
@@ -60,8 +59,6 @@ test('a test with the tag "full" is skipped and counted, except in the full run'
   expect(inFull).toContain('3 passed, 0 failed\n');
 });
 
-test('the long tiers name each file as it ends, and a file that has no recorded cost', () => {
-  const output = outputOf('slow,browser,real', { 'good.test.js': PASSING, 'new.test.js': "test('adds', () => {});" });
-  expect(output).toContain('✓ test/good.test.js');
-  expect(output.match(/.* has no recorded cost/g)).toEqual(['  test/new.test.js has no recorded cost']);
+test('the long tiers name each file as it ends', () => {
+  expect(outputOf('slow,browser,real', { 'good.test.js': PASSING })).toContain('✓ test/good.test.js');
 });

@@ -1,7 +1,10 @@
-// Decides what CI runs, and what it leaves to the full run (`npm run test:all`). Samples are fixed, because one that
+// Decides what CI runs, and what it leaves to the soak (`npm run soak`). Samples are fixed, because one that
 // rotated would fail a change for somebody else's bug.
 
 export const IS_FULL_RUN = process.env['ZABLAB_ALL_SEEDS'] === '1';
+
+/** The seed of generated inputs. Only the soak changes it. */
+export const SEED = Number(process.env['ZABLAB_SEED'] ?? '1');
 
 /** Returns how often to repeat a check. */
 export const repeats = (all: number, sample: number): number => (IS_FULL_RUN ? all : sample);
@@ -18,10 +21,10 @@ export const sampleWhere = <T>(cases: readonly T[], isKept: (each: T, index: num
   cases.filter((each, i) => IS_FULL_RUN || isKept(each, i));
 
 /**
- * Only the full run executes a test that has `{ tags: ['full'] }`. Every other run skips it, and counts it in its
+ * Only the soak executes a test that has `{ tags: ['full'] }`. Every other run skips it, and counts it in its
  * summary.
  */
-export const FULL_TAG = { name: 'full', description: 'left to `npm run test:all`', skip: !IS_FULL_RUN };
+export const FULL_TAG = { name: 'full', description: 'left to `npm run soak`', skip: !IS_FULL_RUN };
 
 export const isLeftToFullRun = (test: { readonly tags: readonly string[] }): boolean =>
   FULL_TAG.skip && test.tags.includes(FULL_TAG.name);

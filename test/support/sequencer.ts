@@ -1,7 +1,10 @@
+// The order in which test files start.
+
+import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { costOf, durationOf, readDurations, splitByCost } from './durations.ts';
-import { IS_FULL_RUN } from './sample.ts';
+import { secondsOf, splitByDuration } from './durations.ts';
+import { SEED } from './sample.ts';
 
 const pathOf = ({ moduleId, project }: TestSpecification): string => posix.relative(project.config.root, moduleId);
 
@@ -11,20 +14,29 @@ export class LongestFirst extends BaseSequencer {
    * process of their own come before all others, because only adjacent files share a process.
    */
   override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const durations = readDurations();
-    const secondsOf = (file: TestSpecification): number =>
-      Math.max(durationOf(durations, pathOf(file)).wall ?? 0, costOf(durations, pathOf(file), IS_FULL_RUN));
     const groupOf = ({ project }: TestSpecification): number => (project.config.isolate ? 0 : 1);
-
-    return Promise.resolve(files.toSorted((a, b) => groupOf(a) - groupOf(b) || secondsOf(b) - secondsOf(a)));
+    const sorted = files.toSorted((a, b) => groupOf(a) - groupOf(b) || secondsOf(pathOf(b)) - secondsOf(pathOf(a)));
+    return Promise.resolve(sorted);
   }
 
-  /** Gives each `--shard` the same cost. Vitest would give each the same number of files. */
+  /** Gives each `--shard` the same duration. Vitest would give each the same number of files. */
   override shard(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const durations = readDurations();
     const { index, count } = this.ctx.config.shard!;
-    const own = splitByCost(files.map(pathOf), count, (path) => costOf(durations, path, IS_FULL_RUN))[index - 1]!;
+    const own = splitByDuration(files.map(pathOf), count)[index - 1]!;
 
     return Promise.resolve(files.filter((file) => own.includes(pathOf(file))));
   }
+}
+
+/** The soak ends when its time is up, so this order decides which files it runs. */
+export class SeededOrder extends BaseSequencer {
+  override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return Promise.resolve(shuffleFiles(files, SEED));
+  }
+}
+
+/** Unlike Vitest's own shuffle, this doesn't depend on the order in which the file system lists the files. */
+export function shuffleFiles(files: readonly TestSpecification[], seed: number): TestSpecification[] {
+  const rankOf = (file: TestSpecification): string => hash('sha1', `${seed} ${pathOf(file)}`);
+  return files.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1));
 }

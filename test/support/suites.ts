@@ -47,11 +47,6 @@ const EXTRA: readonly string[] = [
   'wine',
 ];
 
-/** Whether this is the name of a test that was skipped for a tool that even CI lacks. */
-export function isSkippedExtra(fullName: string): boolean {
-  return EXTRA.some((name) => fullName.includes(`${notRun}: ${name} (`));
-}
-
 export function isRequired(name: string, required = process.env['ZABLAB_REQUIRE'] ?? ''): boolean {
   const names = required.split(',').map((text) => text.trim());
   return (names.includes('all') && !EXTRA.includes(name)) || names.includes(name);

@@ -6,10 +6,10 @@ import { isLeftToFullRun } from './sample.ts';
 import { notRun } from './suites.ts';
 import { leftOutLines, type Tier } from './tiers.ts';
 
-/** Number of test files from which a run counts as a full run. */
+/** Number of test files from which a run counts as a whole tier. */
 const WHOLE_RUN = 100;
 /** The quick tier's whole output should fit on a screen. */
-const SLOWEST_SHOWN = { quick: 3, long: 25 };
+const SLOWEST_SHOWN = { quick: 3, long: 10 };
 
 interface Counts {
   passed: number;
@@ -38,7 +38,7 @@ export class SummaryReporter implements Reporter {
   }
 }
 
-/** Returns the slowest files of a full run, with the seconds that their tests took. */
+/** Returns the slowest files of a whole tier, with the seconds that their tests took. */
 function slowest(modules: readonly TestModule[], count: number): string[] {
   if (modules.length < WHOLE_RUN) return [];
   const timed = modules.map((module) => ({ path: module.relativeModuleId, ms: module.diagnostic().duration }));
@@ -55,7 +55,7 @@ function testsLeftToFullRun(modules: readonly TestModule[]): string[] {
   const count = modules.flatMap((module) => [...module.children.allTests()]).filter(isLeftToFullRun).length;
   return count === 0
     ? []
-    : [`Skipped for their tag "full": ${count} (\`npm run test:all\` runs them, and more cases of the others)`];
+    : [`Skipped for their tag "full": ${count} (\`npm run soak\` runs them, and more cases of the others)`];
 }
 
 function secondTries(modules: readonly TestModule[]): string[] {

@@ -120,10 +120,10 @@ const NEEDS_MORE =
   /\b(?:exec|execFile|spawn)Sync\((?!\s*process\.execPath)|\b(?:symlinkSync|findChromium|skipPacking)\(/g;
 
 export const onlyNode: Rule = {
-  name: 'the quick tier needs only Node',
+  name: 'the quick tier and the static checks need only Node',
   check: (sources) =>
     sources
-      .filter(({ path }) => path.endsWith('.test.ts') && tierOf(path) === 'quick')
+      .filter(({ path }) => path.endsWith('.test.ts') && ['lint', 'quick'].includes(tierOf(path)))
       .flatMap((source) =>
         [...source.text.matchAll(NEEDS_MORE)].map(({ index }) =>
           finding(source, index, 'move this test to another tier'),

@@ -120,8 +120,7 @@ function checkClaims(session: Session): void {
   ).toContain(handover.path);
 }
 
-// In CI, application-story.slow.test.ts tries other applications.
-describe.for(sampleWhere(APPS, (name) => name === 'master-failover' || name === 'shard-assignment'))('%s', (name) => {
+describe.for(APPS)('%s', (name) => {
   test('each thing to try has true captions and a true card', async () => {
     const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
       const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);

@@ -16,7 +16,7 @@ import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
-import { everyNth, sampleWhere } from '../support/sample.ts';
+import { everyNth } from '../support/sample.ts';
 import { readStory } from './application-story.ts';
 import { NOTHING } from './moment.ts';
 import { APPS, appText, play } from './play-application.ts';
@@ -24,8 +24,7 @@ import { listFalseClaims } from './process-claims.ts';
 
 const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/public-1-a-worker-dies.yaml');
 
-// In CI, application-claims.slow.test.ts tries other applications.
-describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name === 'lock'))('%s', (name) => {
+describe.for(APPS)('%s', (name) => {
   test('Story tells the start, one routine round, and each thing to try', async () => {
     const calm = play(appText(name), 12);
     const stories = runInfo(calm).tries.map(({ text, lines }) => {

@@ -1,5 +1,5 @@
 // Types the session into Debian's zkCli, on Debian's servers. `npm run conformance:record` saves the output, and
-// `test:all` checks it.
+// the soak checks it.
 
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -24,7 +24,7 @@ const runs: readonly (readonly string[])[] = [
 ];
 
 /**
- * The modules that CI runs, which send every kind of request. The full run adds kazoo's recipes, handlers, connections,
+ * The modules that CI runs, which send every kind of request. The soak adds kazoo's recipes, handlers, connections,
  * and SASL.
  */
 const SAMPLE = ['test_client.py', 'test_watchers.py'];

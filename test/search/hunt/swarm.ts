@@ -10,7 +10,7 @@ import { SWARM_FAULTS, drawSwarmConfig, makeSwarmPlan } from '../../../src/searc
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 /**
- * A range of seeds to run on `fixed`. In the full run, the files `swarm-*.test.ts` share at least ten million checked
+ * A range of seeds to run on `fixed`. In the soak, the files `swarm-*.test.ts` share at least ten million checked
  * events, so that test workers run them in parallel.
  */
 interface Swarm {

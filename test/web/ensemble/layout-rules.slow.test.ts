@@ -14,6 +14,7 @@ import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
 import { boxWithFoot, serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
 import { hiddenArea, overlapArea, type Box } from '../../../web/robots/geometry.ts';
 import { clientGroupName } from '../../../web/text/client-groups.ts';
+import { SEED } from '../../support/sample.ts';
 
 /** The stage in windows of 1440×900, 1024×768, and 390×844. */
 const SIZES = [
@@ -69,7 +70,7 @@ const FOLLOWED_CASES = [
 const GENERATED_CASES = SIZES.flatMap((size) =>
   range(15, 1).flatMap((servers) =>
     [false, true].map((hasSites) => {
-      const nodes = generate(servers, hasSites, `${size.width} ${process.env['ZABLAB_SEED'] ?? 1}`);
+      const nodes = generate(servers, hasSites, `${size.width} ${SEED}`);
       const name = `${size.width} px, ${servers} servers, ${nodes.sites.length} sites, ${nodes.clients.length} clients`;
       return { name, size, nodes, layout: computeSceneLayout(nodes, size) };
     }),
