@@ -6,34 +6,26 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { assert } from '../base/assert.ts';
-import { joinFirstFew, pluralize } from '../base/english.ts';
+import { joinFirstFew, joinWithAnd, pluralize } from '../base/english.ts';
 import { escapeControlChars } from '../base/text.ts';
-import { isLab as isLabStop, stopsOf, type Course } from '../lab/course.ts';
+import { stopsOf, type Course } from '../lab/course.ts';
 import { MANIFEST } from '../lab/directory/define.ts';
-import { withoutHiddenFiles, type LoadedLab } from '../lab/directory/load.ts';
-import { LAB_PREFIX, readCourse } from '../lab/read-course.ts';
+import { withoutHiddenFiles } from '../lab/directory/load.ts';
+import { readCourse } from '../lab/read-course.ts';
 import { SCRIPT_FILE } from '../programs/files.ts';
-import { scenarioKind } from '../scenario/header.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { decodeTextFile } from '../scenario/share/decode-text.ts';
 import { openRun } from '../simulation/run-scenario.ts';
-import { listCourseMaterial, OWN_PREFIX } from './course-material.ts';
+import { listCourseMaterial } from './course-material.ts';
 import { isCourseFile } from './io/scenario-files.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from './io/scenario-input.ts';
 import type { Terminal } from './io/terminal.ts';
 import { requireLab } from './lab/lab-directory.ts';
+import { selectPublished, type Included } from './page-selection.ts';
 import { findExperimentProblem } from './run/step-experiment.ts';
 
 const YAML_ENDING = /\.ya?ml$/i;
-
-export interface Included {
-  /** Texts by file name, without the extension. */
-  readonly scenarios: Map<string, string>;
-  readonly labs: Map<string, LoadedLab>;
-  /** Null if the directory has no course.yaml. */
-  readonly course: Course | null;
-}
 
 /** Throws InputError if anything in the directory is invalid, so that a site never has a lesson that doesn't open. */
 export async function readIncluded(directory: string, terminal: Terminal): Promise<Included> {
@@ -86,37 +78,30 @@ export async function readIncluded(directory: string, terminal: Terminal): Promi
     }
   }
 
-  terminal.err(`including ${pluralize(scenarios.size, 'scenario')} and ${pluralize(labs.size, 'lab')}\n`);
+  const course = courseFile === undefined ? null : readOwnCourse(courseFile, included, terminal);
+  const { published, leftOut } = selectPublished({ scenarios, labs, course });
+  terminal.err(
+    `including ${pluralize(published.scenarios.size, 'scenario')} and ${pluralize(published.labs.size, 'lab')}\n`,
+  );
+  if (leftOut.length > 0) {
+    const them = leftOut.length === 1 ? 'it' : 'one';
+    const remedy = `To publish ${them}, list it as a stop in ${courseFile ?? 'a course.yaml'}.`;
+    terminal.err(`${escapeControlChars(`left out ${joinWithAnd(leftOut)}. ${remedy}`)}\n`);
+  }
   if (skipped.length > 0) {
     terminal.err(`skipped ${joinFirstFew(skipped)}, because a lesson's file name ends in .yaml or .yml\n`);
   }
 
-  return courseFile === undefined ? included : { ...included, course: readOwnCourse(courseFile, included, terminal) };
+  return published;
 }
 
 function readOwnCourse(file: string, { scenarios, labs }: Included, terminal: Terminal): Course {
   const text = decodeTextFile(readFileSync(file));
   assert(text !== null, 'only text counts as a course');
   const { course, warnings } = readCourse(text, file, listCourseMaterial(scenarios, labs));
-  const stops = stopsOf(course).map((stop) => (isLabStop(stop) ? LAB_PREFIX + stop.id : stop.id));
+  const stops = stopsOf(course);
   terminal.err(escapeControlChars(`Learn follows ${file}, which has ${pluralize(stops.length, 'stop')}`) + '\n');
   for (const { message } of warnings) terminal.err(`Warning: ${message}\n`);
-
-  // An experiment may be there only for a lesson's step.
-  const ownScenarios = [...scenarios].flatMap(([name, source]) =>
-    scenarioKind(source) === 'experiment' ? [] : [OWN_PREFIX + name],
-  );
-  const unlisted = [...ownScenarios, ...[...labs.keys()].map((name) => LAB_PREFIX + name)].filter(
-    (name) => !stops.includes(name),
-  );
-  if (unlisted.length > 0 && !course.hasExtras) {
-    const them = unlisted.length === 1 ? 'it' : 'them';
-    terminal.err(
-      escapeControlChars(`Warning: ${file} has no stop for ${joinFirstFew(unlisted)}, so Learn won't list ${them}.`) +
-        '\n',
-    );
-  }
-
   return course;
 }
 

@@ -70,7 +70,7 @@ const courseOf = (...stops: string[]): string =>
 async function include(directory: string) {
   const said: string[] = [];
   const included = await readIncluded(directory, { err: (text: string) => said.push(text) } as unknown as Terminal);
-  return { ...included, warnings: said.filter((text) => text.startsWith('Warning')) };
+  return { ...included, said, warnings: said.filter((text) => text.startsWith('Warning')) };
 }
 
 test('a course in the first version of the format opens with all of its stops', async () => {
@@ -121,16 +121,38 @@ test.for([
   ).rejects.toThrow(message);
 });
 
-test("it warns about a lab that comes before its lessons, and about material that the course doesn't list", async () => {
+test('it warns about a lab that comes before its lessons', async () => {
   const text = courseOf('lessons/01-the-machine-in-both-pairs', 'labs/vote', 'lessons/04-who-gets-the-crown');
   const { course, warnings } = await include(directoryWith({ 'course.yaml': text, 'mine.yaml': LESSON }));
   expect(warnings).toEqual([
     expect.stringMatching(
       /course.yaml:6:9: labs\/vote builds on lessons\/04-who-gets-the-crown \("Who becomes the leader\?"\)\. Add it/,
     ),
-    expect.stringContaining('has no stop for own/mine'),
   ]);
   expect(labsOf(course!)).toMatchObject([{ number: 1, offeredBy: 'lessons/01-the-machine-in-both-pairs' }]);
+});
+
+const MATERIAL = {
+  'mine.yaml': 'name: x\nnext: [own/more, own/exam]\nbeats: [{ say: x, experiment: { name: own/table } }]',
+  'more.yaml': 'name: x\nbeats: [{ say: x, pitfall: own/trap }]',
+  'trap.yaml': LESSON,
+  'table.yaml': 'seeds: 1..2\nscript: [{ wait: 1s }]',
+  'draft.yaml': LESSON,
+  'quiz.yaml': 'problem: winners',
+  'exam.yaml': 'problem: winners',
+  'varied.yaml': 'problem: winners\nvary: { size: [3, 5] }\nensemble: { servers: $size }',
+  'my-vote/lab.yaml': 'extends: vote\n',
+};
+
+test.for([
+  [courseOf('own/mine', 'own/quiz'), 'mine more quiz table trap', 'own/draft, own/exam, own/varied, and labs/my-vote'],
+  [`extras: true\n${courseOf('own/quiz')}`, 'draft mine more quiz table trap my-vote', 'own/exam and own/varied'],
+  [null, 'draft mine more table trap my-vote', 'own/exam, own/quiz, and own/varied'],
+] as const)('a site has its stops, what they use, and extras that are no problems: %#', async ([course, has, left]) => {
+  const files = course === null ? MATERIAL : { ...MATERIAL, 'course.yaml': course };
+  const { scenarios, labs, said } = await include(directoryWith(files));
+  expect([...scenarios.keys(), ...labs.keys()].join(' ')).toBe(has);
+  expect(said.join('')).toContain(`left out ${left}.`);
 });
 
 test("a pitfall has steps, but isn't one of a course's lessons", async () => {
