@@ -64,7 +64,7 @@ export async function pageCommand(
   const html = readFileSync(join(built, 'index.html'), 'utf8');
   const index = included === null ? null : addToPage(html, included);
   if (folder !== undefined) {
-    exportPage(built, folder, index ?? html);
+    exportPage(built, folder, index ?? html, terminal);
     if (isReducedCopy()) terminal.err(`Warning: ${REDUCED_EXPORT_WARNING}\n`);
     const use = isReducedCopy() ? 'Upload it' : 'Open its index.html, or upload it';
     const advice = ` ${use} to any static host.\nSet ZABLAB_PAGE to its URL to make links from failed tests open there.`;

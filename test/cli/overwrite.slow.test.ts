@@ -45,7 +45,7 @@ test.for(OUTPUTS)('%s refuses to replace a file of another kind, before it does 
   await expectRefusal([...line.split(' '), file, ...argumentsFor(line)], file);
 });
 
-test.for(['story.md', 'result.json', 'trace.ndjson'])("report doesn't replace the user's own %s", async (name) => {
+test.for(['junit.xml', 'result.json', 'trace.ndjson'])("report doesn't replace the user's own %s", async (name) => {
   const { folder, file } = makeInput(name);
   await expectRefusal(['report', 'failures/leader-crash', '--out', folder], file);
 });
@@ -56,6 +56,9 @@ test('a report replaces an earlier one without copies', async () => {
   const { code } = await zablab(argv);
   const files = readdirSync(folder);
   expect(files).toEqual(expect.arrayContaining(['client.md', 'maintainers.md', 'scenario.yaml']));
+
+  // An unchanged file would need no copy anyway.
+  for (const name of files) if (!/\.(yaml|py|java)$/.test(name)) appendFileSync(join(folder, name), '\n');
   expect(await zablab(argv)).toMatchObject({ code, err: '' });
   expect(readdirSync(folder)).toEqual(files);
 });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { strFromU8, unzipSync } from 'fflate';
@@ -58,7 +58,7 @@ const keyOf = (kind: 'winners' | 'reads', seed: number) =>
   generateProblem(kind, seed).choices.flatMap(({ label, can }) => (can ? [label] : []));
 
 test("a student's copy has a page for each seed, and no answer or link", async () => {
-  const { read, out } = await makeSheet('winners', 'reads', '--seeds', '5..7');
+  const { read, out } = await makeSheet('winners', 'reads', '--public', '--seeds', '5..7');
   expect(read('sheet.html').match(/<h1>.*?</g)).toEqual(['<h1>Variant 5<', '<h1>Variant 6<', '<h1>Variant 7<']);
   expect(read('sheet.html')).not.toMatch(/href|Can\.|Can't|vote beats/);
   expect(read('key.html')).toContain(`>6</a></th><td>${keyOf('winners', 6).join(', ')}</td>`);
@@ -69,11 +69,14 @@ test("a student's copy has a page for each seed, and no answer or link", async (
   expect(run).toMatchObject({ ok: true, scenario: `A run that ${keyOf('winners', 5)[0]} wins` });
 });
 
-test('a secret changes the problems, and appears in no file', async () => {
-  const [open, hidden] = [await makeSheet('winners'), await makeSheet('winners', '--secret', 'xyzzy')];
-  expect(hidden.read('figures/1-winners-1.svg')).not.toBe(open.read('figures/1-winners-1.svg'));
-  expect(hidden.read('sheet.html') + hidden.read('key.html') + hidden.read('moodle.xml')).not.toContain('xyzzy');
-  expect([open, hidden].map(({ printed }) => printed.includes('add --secret'))).toEqual([true, false]);
+test('a sheet gets a new secret, which only its key has, and which makes it again', async () => {
+  const make = (...argv: string[]) => makeSheet('winners', '--seeds', '1..4', ...argv);
+  const [open, first, second] = [await make('--public'), await make(), await make()];
+  expect(new Set([open, first, second].map(({ read }) => read('sheet.html'))).size).toBe(3);
+
+  const [, secret = ''] = /Secret: <code>(\w+)</.exec(first.read('key.html')) ?? [];
+  expect(first.read('sheet.html') + first.read('moodle.xml') + first.printed).not.toContain(secret);
+  expect((await make('--secret', secret)).read('key.html')).toBe(first.read('key.html'));
 });
 
 test("Moodle's pool has the key, with shares that Moodle accepts, and ticking everything earns nothing", async () => {
@@ -83,7 +86,7 @@ test("Moodle's pool has the key, with shares that Moodle accepts, and ticking ev
     `problem: entries\nensemble: { servers: [{ name: s1, log: [${log}] }, { name: s2 }] }`,
   );
   const out = newFolder();
-  await zablab(['lab', 'sheet', 'winners', 'reads', long, '--seeds', '1..4', '--out', out]);
+  await zablab(['lab', 'sheet', 'winners', 'reads', long, '--public', '--seeds', '1..4', '--out', out]);
 
   const { question: questions } = parseXml(readFileSync(join(out, 'moodle.xml'), 'utf8')).quiz;
   expect(questions.map(({ type }: Xml) => type[0]).join('')).toBe('cmmmmcmmmmcm');
@@ -101,7 +104,7 @@ test("Moodle's pool has the key, with shares that Moodle accepts, and ticking ev
 });
 
 test("Canvas's pool picks one variant from each group, and only the exact ticks score", async () => {
-  const { out } = await makeSheet('winners', 'reads', '--seeds', '1..3');
+  const { out } = await makeSheet('winners', 'reads', '--public', '--seeds', '1..3');
   const files = unzipSync(readFileSync(join(out, 'qti.zip')));
   const { href } = parseXml(strFromU8(files['imsmanifest.xml']!)).manifest.resources.resource.file;
   const groups = parseXml(strFromU8(files[href]!)).questestinterop.assessment.section[0].section;
@@ -130,7 +133,7 @@ test("the pools link to runs only on the course's own site", async () => {
 });
 
 test("an own problem's variants take turns, and its names and values stay text", async () => {
-  const { read, printed } = await makeSheet(savedAs('own.yaml', OWN), '--seeds', '1..3');
+  const { read, printed } = await makeSheet(savedAs('own.yaml', OWN), '--public', '--seeds', '1..3');
   expect(read('sheet.html').match(/What can \w+/g)).toEqual(['What can Alice', 'What can Bob', 'What can Alice']);
   expect(printed).toContain('has only 2 variants');
   expect(read('sheet.html') + read('key.html')).not.toContain('<i>');
@@ -141,11 +144,27 @@ test("an own problem's variants take turns, and its names and values stay text",
   expect(JSON.stringify(parseXml(read('figures/1-own-1.svg')))).toContain(NASTY);
 });
 
-test('a sheet replaces an earlier one, but nothing is written beside a foreign file', async () => {
-  const { out } = await makeSheet('winners', '--seeds', '1..1');
-  const again = await zablab(['lab', 'sheet', 'reads', '--seeds', '1..1', '--out', out]);
-  expect([again.code, again.out]).toEqual([0, expect.stringContaining('1 older figure, such as 1-winners-1.svg')]);
+test('a sheet replaces only an unedited one with the same secret and problems', async () => {
+  const { out, read } = await makeSheet('winners', '--seeds', '1..2', '--secret', `--> ${NASTY}\u2028`);
+  const again = (...argv: string[]) => zablab(['lab', 'sheet', '--seeds', '1..2', '--out', out, ...argv]);
+  const key = read('key.html');
 
+  expect((await again('winners', '--seeds', '1..1')).out).toContain('1 older figure, such as 1-winners-2.svg');
+  expect((await again('winners')).code).toBe(0);
+  expect((await again('reads')).err).toContain('has other problems (winners)');
+  expect((await again('winners', '--secret', 'final')).err).toContain('has another secret');
+  expect((await again('winners', '--public')).err).toContain('has another secret');
+  expect(read('key.html')).toBe(key);
+
+  for (const name of ['sheet.html', 'key.html', 'moodle.xml', 'qti.zip', 'figures/1-winners-2.svg']) {
+    const original = readFileSync(join(out, name));
+    appendFileSync(join(out, name), 'mine');
+    expect(await again('winners')).toMatchObject({ code: 2, err: expect.stringContaining(`${name} has been edited`) });
+    writeFileSync(join(out, name), original);
+  }
+});
+
+test('nothing is written beside a foreign file', async () => {
   const other = newFolder();
   writeFileSync(join(other, 'moodle.xml'), '<quiz>mine</quiz>');
   expect((await zablab(['lab', 'sheet', 'reads', '--out', other])).err).toContain("won't replace");
@@ -158,6 +177,7 @@ test.for([
   [['winners', '--seeds', '30'], 'write --seeds 1..30.'],
   [['winners', '--seeds', '1..5000'], 'at most 1,000'],
   [['winners', '--secret', ''], 'is empty'],
+  [['winners', '--secret', 'x', '--public'], "can't be combined"],
 ] as const)('refuses %j', async ([argv, message]) => {
   const { code, err } = await zablab(['lab', 'sheet', ...argv, '--out', newFolder()]);
   expect([code, err]).toEqual([2, expect.stringContaining(message)]);

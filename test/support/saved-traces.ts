@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { GradeJson } from '../../src/cli/lab/json.ts';
 import { saveTraces } from '../../src/cli/lab/traces.ts';
+import { memoryTerminal } from './command-line.ts';
 
 export const keptTrace = (name: string): string => readFileSync(`test/kept/lab/${name}.trace.json`, 'utf8');
 
@@ -16,5 +17,10 @@ export function saveTest(folder: string, results: Readonly<Record<number, string
     scenario: null,
     ...(result !== 'passed' && result !== 'not run' && { trace: keptTrace(result) }),
   }));
-  saveTraces({ traces: folder, isRerun }, { student: 'ada', lab: 'log', marks } as unknown as GradeJson, marks);
+  saveTraces(
+    { traces: folder, isRerun },
+    { student: 'ada', lab: 'log', marks } as unknown as GradeJson,
+    marks,
+    memoryTerminal({ out: '', err: '' }),
+  );
 }

@@ -188,7 +188,7 @@ export async function benchCommand(
   }
 
   const save = (complete: boolean): void => {
-    if (results !== undefined) writeBenchResults(results, mergeBenchResults(benchOf(complete), earlier));
+    if (results !== undefined) writeBenchResults(results, mergeBenchResults(benchOf(complete), earlier), terminal);
   };
   const saveProgress = (): void => save(false);
 

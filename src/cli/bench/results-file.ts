@@ -6,14 +6,15 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { VERSION } from '../../base/version.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { assertWritable, writeOutput } from '../io/output.ts';
+import type { Terminal } from '../io/terminal.ts';
 import { benchJson, type BenchJson } from './bench-json.ts';
 import { describeMachine } from './machine.ts';
 
 /** Reads the results file. Returns null where none exists yet, after checking that one can be written. */
 export function readBenchResults(file: string): BenchJson | null {
-  assertWritable({ flag: '--results', path: file, format: RESULT_FORMATS.json });
+  assertWritable({ flag: '--results', path: file, format: OUTPUT_FORMATS.benchResults });
   if (!existsSync(file) || statSync(file).size === 0) return null;
 
   const expected = `a file written by \`zablab bench --results\` in version ${VERSION}`;
@@ -59,6 +60,10 @@ export function mergeBenchResults(bench: BenchJson, earlier: BenchJson | null): 
   };
 }
 
-export function writeBenchResults(file: string, bench: BenchJson): void {
-  writeOutput({ flag: '--results', path: file, format: RESULT_FORMATS.json }, `${JSON.stringify(bench, null, 1)}\n`);
+export function writeBenchResults(file: string, bench: BenchJson, terminal: Terminal): void {
+  writeOutput(
+    { flag: '--results', path: file, format: OUTPUT_FORMATS.benchResults },
+    `${JSON.stringify(bench, null, 1)}\n`,
+    terminal,
+  );
 }

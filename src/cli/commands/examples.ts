@@ -168,7 +168,7 @@ Examples:
 Examples:
   zablab lab sheet winners reads                write 30 variants of two problems to sheet/
   zablab lab sheet entries own.yaml --seeds 1..120 --secret winter --out exam
-                                                add your own problem, for credit
+                                                add your own problem, and choose the secret
 `,
   labStart: `
 Examples:

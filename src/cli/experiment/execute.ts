@@ -8,7 +8,7 @@ import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../../experiment/summary.ts';
 import { formatCsv } from '../../experiment/table.ts';
 import { hasCode } from '../../scenario/carried-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
@@ -43,12 +43,17 @@ export async function executeExperiment(
       terminal,
     );
     if (flags.csv !== undefined) {
-      writeOutput({ flag: '--csv', path: flags.csv, format: RESULT_FORMATS.csv }, formatCsv(summary));
+      writeOutput(
+        { flag: '--csv', path: flags.csv, format: OUTPUT_FORMATS.experimentCsv },
+        formatCsv(summary),
+        terminal,
+      );
     }
     if (flags.plot !== undefined) {
       writeOutput(
-        { flag: '--plot', path: flags.plot, format: RESULT_FORMATS.svg },
+        { flag: '--plot', path: flags.plot, format: OUTPUT_FORMATS.plot },
         await drawPlot(plan, summary, runner, terminal),
+        terminal,
       );
     }
     return { summary, wallMs: performance.now() - start };

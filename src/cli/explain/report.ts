@@ -23,8 +23,8 @@ import { makeClientActivityLog, recordClientActivity } from '../../view/client/a
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { warnOfOtherVersion } from '../io/other-version.ts';
-import { EDITABLE_FORMATS, RESULT_FORMATS, type ResultFormat, type EditableFormat } from '../io/output-formats.ts';
-import { assertWritable, ensureWritableDirectory, writeEditableOutput, writeOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS, type OutputFormat, reportPageFormat } from '../io/output-formats.ts';
+import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
 import { readReproductionFiles } from '../io/scenario-input.ts';
@@ -58,23 +58,18 @@ interface ReportContents {
   readonly seconds: number;
 }
 
-const pageWithHeading = (heading: string): ResultFormat => ({
-  name: "a report's page",
-  matches: (start) => start.split(/\r?\n/).includes(`## ${heading}`),
-});
-
 /** Every file that a report may have, except for the scripts that reproduce a bug on real servers. */
-const FILE_FORMATS: Readonly<Record<string, ResultFormat | EditableFormat>> = {
-  'story.md': pageWithHeading(REPORT_TEXT.run),
-  'client.md': pageWithHeading(CLIENT_REPORT_TEXT.turns),
-  'maintainers.md': pageWithHeading(MAINTAINER_TEXT.effect),
-  'space-time.svg': RESULT_FORMATS.svg,
-  'onset.svg': RESULT_FORMATS.svg,
-  'shiviz.log': RESULT_FORMATS.shiviz,
-  'junit.xml': RESULT_FORMATS.junit,
-  'result.json': RESULT_FORMATS.reportJson,
-  'trace.ndjson': RESULT_FORMATS.trace,
-  'scenario.yaml': EDITABLE_FORMATS.scenario,
+const FILE_FORMATS: Readonly<Record<string, OutputFormat>> = {
+  'story.md': reportPageFormat(REPORT_TEXT.run),
+  'client.md': reportPageFormat(CLIENT_REPORT_TEXT.turns),
+  'maintainers.md': reportPageFormat(MAINTAINER_TEXT.effect),
+  'space-time.svg': OUTPUT_FORMATS.spaceTime,
+  'onset.svg': OUTPUT_FORMATS.onsetChart,
+  'shiviz.log': OUTPUT_FORMATS.shiviz,
+  'junit.xml': OUTPUT_FORMATS.junit,
+  'result.json': OUTPUT_FORMATS.reportJson,
+  'trace.ndjson': OUTPUT_FORMATS.trace,
+  'scenario.yaml': OUTPUT_FORMATS.scenario,
 };
 
 export async function reportCommand(named: string, flags: ReportFlags, terminal: Terminal): Promise<ExitCode> {
@@ -250,9 +245,8 @@ function writeFiles(
   const all = { ...files, ...maintainersFiles(report, text, steps) };
   for (const [name, content] of Object.entries(all)) {
     const path = join(out, name);
-    const format = FILE_FORMATS[name] ?? EDITABLE_FORMATS.sourceCode;
-    if (format.isEditable === true) writeEditableOutput({ flag: '--out', path, format }, content, terminal);
-    else writeOutput({ flag: '--out', path, format }, content);
+    const format = FILE_FORMATS[name] ?? OUTPUT_FORMATS.sourceCode;
+    writeOutput({ flag: '--out', path, format }, content, terminal);
   }
 
   return [...Object.keys(all), 'trace.ndjson'];

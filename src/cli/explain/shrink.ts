@@ -26,8 +26,8 @@ import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../i
 import { readCounterexample } from '../io/counterexample-input.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { warnOfOtherVersion } from '../io/other-version.ts';
-import { EDITABLE_FORMATS } from '../io/output-formats.ts';
-import { assertWritable, writeEditableOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeOutput } from '../io/output.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { formatRunSettings } from '../run/run-report.ts';
@@ -48,7 +48,7 @@ interface ShrinkOutcome {
 export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal: Terminal): Promise<ExitCode> {
   const input = await readCounterexample(named, terminal);
   const { file } = input;
-  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario });
+  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: OUTPUT_FORMATS.scenario });
   const text = input.link === null ? input.text : linkToScenarioText(input.text, input.link);
   const start = performance.now();
   const open = await terminal.atOnce(() => prepareShrinkJob(text, file));
@@ -67,7 +67,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   const shrunk = { ...smallest, text: code.text };
   const worked: ShrinkOutcome = { open, shrunk, code, isComplete, wallMs: performance.now() - start };
   if (flags.out !== undefined) {
-    writeEditableOutput({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario }, shrunk.text, terminal);
+    writeOutput({ flag: '--out', path: flags.out, format: OUTPUT_FORMATS.scenario }, shrunk.text, terminal);
   }
 
   const json = buildShrinkJson(worked);

@@ -11,7 +11,7 @@ import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../.
 import { findStrategy } from '../../search/strategies/strategy.ts';
 import { carryCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { assertWritable } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { openOtherCheckout, type OtherCheckout } from './against.ts';
@@ -60,7 +60,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
 
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out, terminal);
   const earlier = folder?.earlier ?? null;
-  if (flags.junit !== undefined) assertWritable({ flag: '--junit', path: flags.junit, format: RESULT_FORMATS.junit });
+  if (flags.junit !== undefined) assertWritable({ flag: '--junit', path: flags.junit, format: OUTPUT_FORMATS.junit });
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
 
   const resumed = inheritStrategy(options, flags, earlier);

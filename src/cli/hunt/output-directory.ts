@@ -4,14 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { hashString } from '../../base/hash.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
-import {
-  ensureWritableDirectory,
-  removeEditableOutput,
-  writeEditableOutput,
-  writeOutput,
-  type EditableOutput,
-} from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { ensureWritableDirectory, removeOutput, writeOutput, type Output } from '../io/output.ts';
 import { HUNT_FILE } from '../io/scenario-files.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { savedHuntJson, type CounterexampleJson, type HuntJson } from './json.ts';
@@ -62,10 +56,10 @@ export function openHuntFolder(folder: string, terminal: Terminal): HuntFolder {
   const edited = [...written.values()].filter((text) => earlier?.fileHashes?.includes(hashString(text)) !== true);
   const ownTextsOf = (files: ReadonlyMap<string, string>): string[] =>
     [...files.values()].filter((text) => !edited.includes(text));
-  const scenarioFile = (name: string): EditableOutput => ({
+  const scenarioFile = (name: string): Output => ({
     flag: '--out',
     path: join(folder, name),
-    format: EDITABLE_FORMATS.scenario,
+    format: OUTPUT_FORMATS.scenario,
     ownTexts: ownTextsOf(written),
   });
 
@@ -73,12 +67,13 @@ export function openHuntFolder(folder: string, terminal: Terminal): HuntFolder {
     earlier,
     write: (json) => {
       const { files, record } = splitOffFiles(json);
-      for (const [name, text] of files) writeEditableOutput(scenarioFile(name), text, terminal);
+      for (const [name, text] of files) writeOutput(scenarioFile(name), text, terminal);
       writeOutput(
-        { flag: '--out', path: join(folder, HUNT_FILE), format: RESULT_FORMATS.json },
+        { flag: '--out', path: join(folder, HUNT_FILE), format: OUTPUT_FORMATS.hunt },
         `${JSON.stringify({ ...record, fileHashes: ownTextsOf(files).map(hashString) }, null, 1)}\n`,
+        terminal,
       );
-      for (const old of written.keys()) if (!files.has(old)) removeEditableOutput(scenarioFile(old), terminal);
+      for (const old of written.keys()) if (!files.has(old)) removeOutput(scenarioFile(old), terminal);
       written = files;
     },
   };

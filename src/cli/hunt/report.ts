@@ -31,7 +31,7 @@ import { markBugId } from '../../text/bugs/model-only.ts';
 import { tenthsText } from '../../text/time.ts';
 import { isCheckout } from '../checkout.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
 import { isDetailed, printResult } from '../io/printer.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
@@ -162,8 +162,9 @@ export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Termina
   // Written last, so that a full disk cannot suppress the report on the terminal.
   if (flags.junit !== undefined) {
     writeOutput(
-      { flag: '--junit', path: flags.junit, format: RESULT_FORMATS.junit },
+      { flag: '--junit', path: flags.junit, format: OUTPUT_FORMATS.junit },
       formatJUnitXml(junitResults(json, doubts)),
+      terminal,
     );
   }
   return json.found.length + json.aborted.length + doubts.length > 0 ? EXIT_CODE.failed : EXIT_CODE.ok;

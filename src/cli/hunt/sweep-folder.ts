@@ -9,7 +9,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { listMistakes } from '../io/mistakes.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { scenariosIn } from '../io/scenario-files.ts';
@@ -55,7 +55,7 @@ export async function sweepFolder(
       }
 
       const one = await sweepFile(file);
-      saveFindings(one.json);
+      saveFindings(one.json, terminal);
       swept.push({ file, ...one });
       if (one.isInterrupted) break;
     } catch (error) {
@@ -71,8 +71,9 @@ export async function sweepFolder(
   printResult(terminal, request, { json, answer: summarize(result), rest: formatFiles(result, request, terminal) });
   if (request.junit !== undefined) {
     writeOutput(
-      { flag: '--junit', path: request.junit, format: RESULT_FORMATS.junit },
+      { flag: '--junit', path: request.junit, format: OUTPUT_FORMATS.junit },
       formatJUnitXml(listTestCases(result, files)),
+      terminal,
     );
   }
 

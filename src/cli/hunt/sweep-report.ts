@@ -18,7 +18,7 @@ import {
 } from '../../search/sweep/summary.ts';
 import { summarizeSweep, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
 import { carriedCodeLines, type CarriedCode } from '../io/carry-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
 import { isDetailed, type CommandResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
@@ -59,10 +59,10 @@ export function buildSweepJson(sweep: Sweep, nextFile: (() => string) | null, wa
   };
 }
 
-export function saveFindings({ findings }: SweepJson): void {
+export function saveFindings({ findings }: SweepJson, terminal: Terminal): void {
   // Findings with the same run share a file.
   for (const [path, repro] of new Map(findings.map(({ file, repro: text }) => [file, text]))) {
-    if (path !== null) writeOutput({ flag: '--out', path, format: RESULT_FORMATS.unused }, repro);
+    if (path !== null) writeOutput({ flag: '--out', path, format: OUTPUT_FORMATS.unused }, repro, terminal);
   }
 }
 

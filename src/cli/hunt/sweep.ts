@@ -18,7 +18,7 @@ import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { carryCode, type CarriedCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { loadInitialData } from '../io/run-input.ts';
@@ -63,9 +63,9 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
 
   const { json, testCases, isInterrupted } = await sweepFile(named);
   printResult(terminal, request, { json, ...formatSweep(json, request, terminal) });
-  saveFindings(json);
+  saveFindings(json, terminal);
   if (junit !== undefined) {
-    writeOutput({ flag: '--junit', path: junit, format: RESULT_FORMATS.junit }, formatJUnitXml(testCases));
+    writeOutput({ flag: '--junit', path: junit, format: OUTPUT_FORMATS.junit }, formatJUnitXml(testCases), terminal);
   }
 
   if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
@@ -81,7 +81,7 @@ async function sweepScenario(
   const { out, junit } = request;
   const scenario = await readSweptScenario(named, request, terminal);
   if (out !== undefined) ensureWritableDirectory('--out', out);
-  if (junit !== undefined) assertWritable({ flag: '--junit', path: junit, format: RESULT_FORMATS.junit });
+  if (junit !== undefined) assertWritable({ flag: '--junit', path: junit, format: OUTPUT_FORMATS.junit });
   const options = { data: loadInitialData(scenario, dirname(scenario.file), terminal) };
   const sweep = await terminal.atOnce(() => {
     assertPasses(scenario, options, 'start with `zablab run`');

@@ -1,6 +1,7 @@
 /**
- * Writes every output of a command. An output replaces only an empty file or one in its own format, and only once it's
- * whole. Commands also check their outputs before the work begins, so that no result is lost to an invalid path.
+ * Writes every output of a command, by one rule. An output replaces an empty file or an earlier one of its own, keeps a
+ * copy of any other file in its format, and refuses the rest. Commands also check their outputs before the work begins,
+ * so that no result is lost to an invalid path.
  */
 
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -9,7 +10,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { decodeLeniently } from '../../scenario/share/decode-text.ts';
 import { readFilePart } from '../operate/read-chunks.ts';
-import type { EditableFormat, OutputFormat, ResultFormat } from './output-formats.ts';
+import type { OutputFormat } from './output-formats.ts';
 import { followLinks, isReplaced, openInPlace, openOutputSink, type OutputSink } from './output-sink.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -18,9 +19,6 @@ export interface Output<Format extends OutputFormat = OutputFormat> {
   readonly flag: string;
   readonly path: string;
   readonly format: Format;
-}
-
-export interface EditableOutput extends Output<EditableFormat> {
   /** What the command itself saved there earlier. A file that still has one of these texts needs no copy. */
   readonly ownTexts?: readonly string[];
 }
@@ -31,20 +29,22 @@ export interface OutputStream {
   readonly close: () => void;
 }
 
+/** What's at an output's path. `nothing` includes whatever writing doesn't destroy, such as a pipe. */
+type Occupant = 'nothing' | 'own' | 'same format' | 'foreign';
+
 /** Enough to recognize a format. */
 const START_BYTES = 1 << 18;
 
 /** Throws InputError if the output can't be written, or if it would replace a file of another kind. */
 export function assertWritable(output: Output): void {
   const { flag, path, format } = output;
-  const isForeign = withOutputErrors(output, () => {
+  withOutputErrors(output, () => {
     const there = statSync(path, { throwIfNoEntry: false });
     if (there?.isDirectory() === true) throw new Error('it is a directory');
     accessSync(there === undefined ? `${dirname(followLinks(path))}/.` : path, constants.W_OK);
-    return holdsOtherFormat(output);
   });
 
-  if (isForeign) {
+  if (findOccupant(output) === 'foreign') {
     throw new InputError(
       { file: flag, line: 0, column: 0 },
       `won't replace "${path}", because it isn't ${format.name}. Write somewhere else, or delete that file first.`,
@@ -53,48 +53,34 @@ export function assertWritable(output: Output): void {
 }
 
 /**
- * Throws InputError where `assertWritable` does. A new file can be read as it grows, but an earlier one stays as it is
- * until the stream is closed.
+ * Opens an output in a format that never needs a copy. Throws InputError where `assertWritable` does. A new file can be
+ * read as it grows, but an earlier one stays as it is until the stream is closed.
  */
-export function openOutput(output: Output<ResultFormat>): OutputStream {
+export function openOutput(output: Output<OutputFormat & { readonly isInFormat: null }>): OutputStream {
   assertWritable(output);
   return openStream(output, existsSync(output.path) ? openOutputSink : openInPlace);
 }
 
-export function writeOutput(output: Output<ResultFormat>, content: string | Uint8Array): void {
+/** Throws InputError where `assertWritable` does. An earlier file stays until the new one is whole. */
+export function writeOutput(output: Output, content: string | Uint8Array, terminal: Terminal): void {
+  const occupant = findOccupant(output);
+  const needsCare = occupant === 'same format' || occupant === 'foreign';
+  if (needsCare && readEarlierFile(output).equals(Buffer.from(content))) return;
+
   assertWritable(output);
+  if (occupant === 'same format') keepOriginal(output, terminal);
   writeWhole(output, content);
 }
 
-/** Like `writeOutput`, but first copies a file that someone may have written or edited. */
-export function writeEditableOutput(output: EditableOutput, text: string, terminal: Terminal): void {
-  const earlier = withOutputErrors(output, () => readEarlierFile(output.path));
-  if (earlier?.toString() === text) return;
-
-  if (earlier !== null && !isOwnText(output, earlier)) {
-    assertWritable(output);
-    keepOriginal(output, earlier, terminal);
-  }
-  writeWhole(output, text);
-}
-
 /** Removes an outdated output. A file of another kind stays. */
-export function removeOutput(output: Output<ResultFormat>): void {
+export function removeOutput(output: Output, terminal: Terminal): void {
+  const occupant = findOccupant(output);
+  if (occupant === 'foreign') return;
+
+  if (occupant === 'same format') keepOriginal(output, terminal);
   withOutputErrors(output, () => {
-    if (isReplaced(output.path) && !holdsOtherFormat(output)) rmSync(output.path, { force: true });
+    if (isReplaced(output.path)) rmSync(output.path, { force: true });
   });
-}
-
-/** Like `removeOutput`, but first copies a file that someone has edited. */
-export function removeEditableOutput(output: EditableOutput, terminal: Terminal): void {
-  const earlier = withOutputErrors(output, () => readEarlierFile(output.path));
-  if (earlier === null) return;
-
-  if (!isOwnText(output, earlier)) {
-    if (holdsOtherFormat(output)) return;
-    keepOriginal(output, earlier, terminal);
-  }
-  withOutputErrors(output, () => rmSync(output.path));
 }
 
 /** Creates the folder if it does not exist. Throws InputError if nothing can be written into it. */
@@ -107,28 +93,28 @@ export function ensureWritableDirectory(flag: string, path: string): void {
   }
 }
 
-function holdsOtherFormat({ path, format }: Output): boolean {
-  if (!existsSync(path) || !isReplaced(path)) return false;
+function findOccupant(output: Output): Occupant {
+  const { path, format, ownTexts = [] } = output;
+  const start = withOutputErrors(output, () =>
+    existsSync(path) && isReplaced(path) ? decodeLeniently(readFilePart(path, 0, START_BYTES)) : '',
+  );
+  if (start.trim() === '') return 'nothing';
 
-  const start = decodeLeniently(readFilePart(path, 0, START_BYTES));
-  return start.trim() !== '' && !format.matches(start, path);
+  if (format.isOwn(start, path)) return 'own';
+  if (ownTexts.length > 0 && ownTexts.includes(readEarlierFile(output).toString())) return 'own';
+  return format.isInFormat?.(start, path) === true ? 'same format' : 'foreign';
 }
 
-/** Returns null if writing there would lose nothing. */
-function readEarlierFile(path: string): Buffer | null {
-  return existsSync(path) && isReplaced(path) && statSync(path).size > 0 ? readFileSync(path) : null;
+function readEarlierFile(output: Output): Buffer {
+  return withOutputErrors(output, () => readFileSync(output.path));
 }
 
-function isOwnText({ ownTexts = [] }: EditableOutput, earlier: Buffer): boolean {
-  return ownTexts.includes(earlier.toString());
-}
-
-function keepOriginal(output: Output, earlier: Buffer, terminal: Terminal): void {
+function keepOriginal(output: Output, terminal: Terminal): void {
   const { path } = output;
   let copy = `${path}.orig`;
   for (let i = 2; existsSync(copy); i++) copy = `${path}.${i}.orig`;
 
-  writeWhole({ ...output, path: copy }, earlier, statSync(path).mode);
+  writeWhole({ ...output, path: copy }, readEarlierFile(output), statSync(path).mode);
   terminal.err(`zablab: kept the original as ${escapeControlChars(copy)}\n`);
 }
 
@@ -162,7 +148,7 @@ function openStream(output: Output, open: (path: string) => OutputSink): OutputS
 }
 
 /** Runs `act` and converts its system errors into an InputError. */
-function withOutputErrors<T>({ flag, path }: Output, act: () => T): T {
+export function withOutputErrors<T>({ flag, path }: Pick<Output, 'flag' | 'path'>, act: () => T): T {
   try {
     return act();
   } catch (error) {

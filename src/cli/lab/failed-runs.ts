@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import type { Grade } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
-import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
-import { removeEditableOutput, writeEditableOutput, writeOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { removeOutput, writeOutput } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { Settings } from './grade-settings.ts';
 import type { GradeJson, RetryJson } from './json.ts';
@@ -27,7 +27,7 @@ export function keepRuns(
     return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry, terminal);
   }
 
-  recordFailedSeed(practice.record, grade, retry);
+  recordFailedSeed(practice.record, grade, retry, terminal);
   return runFiles(settings, grade);
 }
 
@@ -41,10 +41,10 @@ export function saveRuns(
 ): void {
   marks.forEach(({ scenario, diagram }, i) => {
     const file = { flag: '--out', path: runFile(settings, grade, i) };
-    const scenarioFile = { ...file, format: EDITABLE_FORMATS.scenario, ownTexts };
-    if (scenario !== null) writeEditableOutput(scenarioFile, scenario, terminal);
-    else if (diagram !== undefined) writeOutput({ ...file, format: RESULT_FORMATS.svg }, diagram);
-    else removeEditableOutput(scenarioFile, terminal);
+    const scenarioFile = { ...file, format: OUTPUT_FORMATS.scenario, ownTexts };
+    if (scenario !== null) writeOutput(scenarioFile, scenario, terminal);
+    else if (diagram !== undefined) writeOutput({ ...file, format: OUTPUT_FORMATS.spaceTime }, diagram, terminal);
+    else removeOutput(scenarioFile, terminal);
   });
 }
 

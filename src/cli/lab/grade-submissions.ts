@@ -196,12 +196,12 @@ async function gradeOne(
     version: VERSION,
   };
 
-  if (isProgramLab(lab)) saveTraces(settings, grade, marks);
+  if (isProgramLab(lab)) saveTraces(settings, grade, marks, terminal);
   if (record !== null) {
     if (settings.practice === null || isProgramLab(lab)) {
       saveRuns(settings, grade, marks, savedScenarios(earlier), terminal);
     }
-    writeOutput(record, `${JSON.stringify(grade, null, 1)}\n`);
+    writeOutput(record, `${JSON.stringify(grade, null, 1)}\n`, terminal);
   }
 
   return { grade, regrade: earlier && describeRegrade(earlier, grade, task) };

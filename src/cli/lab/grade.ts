@@ -7,7 +7,7 @@ import { isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../../l
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { RESULT_FORMATS, type ResultFormat } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS, type OutputFormat } from '../io/output-formats.ts';
 import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -53,12 +53,12 @@ interface ExportContext extends Pick<Settings, 'bugsOf'> {
   readonly guessed: GradingReportJson['unclear'];
 }
 
-const EXPORT_FORMATS: Record<(typeof EXPORT_FLAGS)[number], ResultFormat> = {
-  junit: RESULT_FORMATS.junit,
-  csv: RESULT_FORMATS.csv,
-  words: RESULT_FORMATS.writtenAnswers,
-  gradescope: RESULT_FORMATS.gradescope,
-  moodle: RESULT_FORMATS.csv,
+const EXPORT_FORMATS: Record<(typeof EXPORT_FLAGS)[number], OutputFormat> = {
+  junit: OUTPUT_FORMATS.junit,
+  csv: OUTPUT_FORMATS.gradesCsv,
+  words: OUTPUT_FORMATS.writtenAnswers,
+  gradescope: OUTPUT_FORMATS.gradescope,
+  moodle: OUTPUT_FORMATS.moodleWorksheet,
 };
 
 /** Similarity in percent from which two submissions are reported as alike. */
@@ -132,7 +132,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
 
   // A part of the class would pass for all of it, and replace an earlier, whole export.
   const isInterrupted = !isComplete || terminal.signal.aborted;
-  if (!isInterrupted) writeExports(json, { labs, guessed, bugsOf: settings.bugsOf }, flags);
+  if (!isInterrupted) writeExports(json, { labs, guessed, bugsOf: settings.bugsOf }, flags, terminal);
 
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
   printResult(terminal, flags, {
@@ -150,7 +150,12 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   return missing.length + notGraded.length + guessed.length === 0 && isFull ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
-function writeExports(report: GradingReportJson, { labs, guessed, bugsOf }: ExportContext, flags: LabGradeFlags): void {
+function writeExports(
+  report: GradingReportJson,
+  { labs, guessed, bugsOf }: ExportContext,
+  flags: LabGradeFlags,
+  terminal: Terminal,
+): void {
   const formats: Record<(typeof EXPORT_FLAGS)[number], () => string> = {
     junit: () => formatGradesJunit(report, guessed),
     csv: () => formatGradesCsv(report, flags.excel === true),
@@ -161,7 +166,8 @@ function writeExports(report: GradingReportJson, { labs, guessed, bugsOf }: Expo
 
   for (const flag of EXPORT_FLAGS) {
     const path = flags[flag];
-    if (path !== undefined) writeOutput({ flag: `--${flag}`, path, format: EXPORT_FORMATS[flag] }, formats[flag]());
+    if (path === undefined) continue;
+    writeOutput({ flag: `--${flag}`, path, format: EXPORT_FORMATS[flag] }, formats[flag](), terminal);
   }
 }
 

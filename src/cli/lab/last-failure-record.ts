@@ -3,9 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as z from 'zod/mini';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { removeOutput, writeOutput } from '../io/output.ts';
 import { isFolder } from '../io/scenario-files.ts';
+import type { Terminal } from '../io/terminal.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 
 /** A scenario's file name with the title of the item that it failed and the hash of its text, or a run of lab 7. */
@@ -35,19 +36,24 @@ export function readFailureRecord(file: string): FailureRecord | null {
   }
 }
 
-export function saveFailureRecord(file: string, record: FailureRecord | null): void {
-  const output = { flag: '--out', path: file, format: RESULT_FORMATS.json };
-  if (record === null) removeOutput(output);
-  else writeOutput(output, JSON.stringify(record));
+export function saveFailureRecord(file: string, record: FailureRecord | null, terminal: Terminal): void {
+  const output = { flag: '--out', path: file, format: OUTPUT_FORMATS.failureRecord };
+  if (record === null) removeOutput(output, terminal);
+  else writeOutput(output, JSON.stringify(record), terminal);
 }
 
 /**
  * Lab 7's last failure stays until it passes. If it wasn't tried, because other steps were tested, only a new failure
  * replaces it.
  */
-export function recordFailedSeed(file: string, { marks }: GradeJson, retry: RetryJson | null): void {
+export function recordFailedSeed(
+  file: string,
+  { marks }: GradeJson,
+  retry: RetryJson | null,
+  terminal: Terminal,
+): void {
   if (retry?.passed === false) return;
 
   const failed = marks.find(({ rerun }) => rerun !== undefined)?.rerun ?? null;
-  if (failed !== null || retry !== null) saveFailureRecord(file, failed);
+  if (failed !== null || retry !== null) saveFailureRecord(file, failed, terminal);
 }

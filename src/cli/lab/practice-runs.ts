@@ -16,8 +16,8 @@ import { STUDENT_FILE } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
-import { EDITABLE_FORMATS } from '../io/output-formats.ts';
-import { removeEditableOutput, writeEditableOutput, type EditableOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { removeOutput, writeOutput, type Output } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 import { failureRecordFile, readFailureRecord, saveFailureRecord } from './last-failure-record.ts';
@@ -90,27 +90,27 @@ export function savePracticeRuns(
 ): (string | null)[] {
   const lastFile = runs.lastFailure?.file ?? null;
   const keptFile = keepsLastFailure(retry?.mark ?? null, marks) ? lastFile : null;
-  const runFile = (path: string): EditableOutput => ({
+  const runFile = (path: string): Output => ({
     flag: '--out',
     path,
-    format: EDITABLE_FORMATS.scenario,
+    format: OUTPUT_FORMATS.scenario,
     ownTexts: runs.ownTexts,
   });
 
   const files = marks.map((mark, i) => {
     const name = nameOf(i);
     const otherName = name.replace(/\.yaml$/, '-new.yaml');
-    for (const old of [name, otherName]) if (old !== keptFile) removeEditableOutput(runFile(old), terminal);
+    for (const old of [name, otherName]) if (old !== keptFile) removeOutput(runFile(old), terminal);
 
     if (mark.scenario === null) return null;
     if (retry !== null && isSameRun(retry.mark, mark)) return keptFile;
 
     const file = name === keptFile ? otherName : name;
-    writeEditableOutput(runFile(file), formatRun(mark.scenario, runs.studentFile), terminal);
+    writeOutput(runFile(file), formatRun(mark.scenario, runs.studentFile), terminal);
     return file;
   });
 
-  if (keptFile === null) recordLastFailure(runs, marks, files);
+  if (keptFile === null) recordLastFailure(runs, marks, files, terminal);
   return files;
 }
 
@@ -118,6 +118,7 @@ function recordLastFailure(
   { record }: PracticeRuns,
   marks: GradeJson['marks'],
   files: readonly (string | null)[],
+  terminal: Terminal,
 ): void {
   const title = findLastFailure(marks)?.title;
   const file = files[marks.findIndex((mark) => mark.title === title)] ?? null;
@@ -126,6 +127,7 @@ function recordLastFailure(
     title === undefined || file === null
       ? null
       : { title, name: basename(file), hash: hashString(readFileSync(file, 'utf8')) },
+    terminal,
   );
 }
 

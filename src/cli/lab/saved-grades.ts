@@ -7,7 +7,7 @@ import { VERSION } from '../../base/version.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { RUNS_REVISION } from '../../lab/replicated-log/steps.ts';
 import type { LabTask } from '../../lab/sandbox/grade-task.ts';
-import { RESULT_FORMATS, type ResultFormat } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { type Output } from '../io/output.ts';
 import { gradeJson, type GradeJson, type GradingReportJson } from './json.ts';
 import { fileStem } from './student-names.ts';
@@ -26,8 +26,8 @@ export function gradeKey(task: LabTask, version = VERSION): string {
     .digest('hex');
 }
 
-export function savedGradeFile(out: string, { student, lab }: StudentFile): Output<ResultFormat> {
-  return { flag: '--out', path: join(out, `${fileStem({ student, lab: lab.id })}.json`), format: RESULT_FORMATS.json };
+export function savedGradeFile(out: string, { student, lab }: StudentFile): Output {
+  return { flag: '--out', path: join(out, `${fileStem({ student, lab: lab.id })}.json`), format: OUTPUT_FORMATS.grade };
 }
 
 /** Returns the failing runs that were saved with a grade. */

@@ -27,7 +27,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { isScenarioFile } from '../io/scenario-files.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -114,7 +114,7 @@ export async function startLab(
   for (const [name, text] of Object.entries(files)) {
     ensureWritableDirectory('lab start', dirname(join(folder, name)));
     if (!existsSync(join(folder, name))) {
-      writeOutput({ flag: 'lab start', path: join(folder, name), format: RESULT_FORMATS.unused }, text);
+      writeOutput({ flag: 'lab start', path: join(folder, name), format: OUTPUT_FORMATS.unused }, text, terminal);
     }
   }
 

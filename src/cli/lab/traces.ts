@@ -3,8 +3,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradedItem } from '../../lab/grade.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { removeOutput, writeOutput } from '../io/output.ts';
+import type { Terminal } from '../io/terminal.ts';
 import { watchTraceCommand } from '../io/watch-command.ts';
 import type { GradeJson } from './json.ts';
 import { lastTestFile, type LastTest } from './last-test.ts';
@@ -29,12 +30,17 @@ function fileOf(folder: string, isRerun: boolean, grade: GradeJson, mark: number
 }
 
 /** Also removes the traces of steps that now pass, so that nobody debugs a mistake that's already fixed. */
-export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, marks: readonly GradedItem[]): void {
+export function saveTraces(
+  { traces, isRerun }: TraceFolder,
+  grade: GradeJson,
+  marks: readonly GradedItem[],
+  terminal: Terminal,
+): void {
   if (traces === null) return;
   marks.forEach(({ trace }, i) => {
-    const file = { flag: '--out', path: fileOf(traces, isRerun, grade, i), format: RESULT_FORMATS.json };
-    if (trace !== undefined) writeOutput(file, trace);
-    else removeOutput(file);
+    const file = { flag: '--out', path: fileOf(traces, isRerun, grade, i), format: OUTPUT_FORMATS.labTrace };
+    if (trace !== undefined) writeOutput(file, trace, terminal);
+    else removeOutput(file, terminal);
   });
 
   const steps = marks.map(({ points, of, trace }, i) => ({
@@ -43,8 +49,9 @@ export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, m
     hasTrace: trace !== undefined,
   }));
   writeOutput(
-    { flag: '--out', path: lastTestFile(traces, fileStem(grade)), format: RESULT_FORMATS.json },
+    { flag: '--out', path: lastTestFile(traces, fileStem(grade)), format: OUTPUT_FORMATS.lastTest },
     JSON.stringify({ isRerun, steps } satisfies LastTest),
+    terminal,
   );
 }
 

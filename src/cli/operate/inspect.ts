@@ -18,8 +18,8 @@ import { scenarioFromDirectories } from '../../simulation/scenario-from-director
 import type { DataFileDescription } from '../../text/data-directories.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { EDITABLE_FORMATS } from '../io/output-formats.ts';
-import { assertWritable, writeEditableOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeOutput } from '../io/output.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parsePreset } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
@@ -40,7 +40,7 @@ const VALUES_LEFT_OUT = 'the scenario leaves out znode values and password hashe
 
 export function inspectCommand(paths: readonly string[], flags: InspectFlags, terminal: Terminal): ExitCode {
   assertDataFlagsFit(flags);
-  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: EDITABLE_FORMATS.scenario });
+  if (flags.out !== undefined) assertWritable({ flag: '--out', path: flags.out, format: OUTPUT_FORMATS.scenario });
 
   const preset = flags.preset === undefined ? undefined : parsePreset(flags.preset, '--preset');
   const servers = readDataDirectories(paths, flags, terminal);
@@ -102,7 +102,7 @@ function save(path: string, scenario: string, terminal: Terminal): void {
       `the scenario would have ${scenario.length} bytes, but the limit is ${SCENARIO_BYTES_MAX}. Write a scenario that names the directories with \`data\` instead.`,
     );
   }
-  writeEditableOutput({ flag: '--out', path, format: EDITABLE_FORMATS.scenario }, scenario, terminal);
+  writeOutput({ flag: '--out', path, format: OUTPUT_FORMATS.scenario }, scenario, terminal);
 }
 
 function inputError(flag: string, message: string): InputError {

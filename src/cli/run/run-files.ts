@@ -8,7 +8,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { makeSharedThreads } from '../experiment/threads.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
 import { printResult, type CommandResult } from '../io/printer.ts';
 import { isFolder, otherFilesIn, scenariosIn } from '../io/scenario-files.ts';
@@ -41,7 +41,7 @@ export async function runFiles(
 
   const explainedMax = flags.json === true || flags.quiet === true ? 0 : EXPLAINED_MAX;
   const { results, isInterrupted } = await runEach(files, flags, explainedMax, terminal);
-  writeJUnit(results, files.slice(results.length), flags);
+  writeJUnit(results, files.slice(results.length), flags, terminal);
 
   const flagError = findSharedFlagError(results);
   if (flagError !== undefined && flags.json !== true) throw flagError;
@@ -205,7 +205,12 @@ function jsonOf(results: readonly FileResult[]): RunsJson {
   };
 }
 
-function writeJUnit(results: readonly FileResult[], unfinished: readonly string[], { junit }: RunSeveralFlags): void {
+function writeJUnit(
+  results: readonly FileResult[],
+  unfinished: readonly string[],
+  { junit }: RunSeveralFlags,
+  terminal: Terminal,
+): void {
   if (junit === undefined) return;
 
   const skipped = unfinished.map((file) => interruptedTestCase(file, 'scenario'));
@@ -213,8 +218,9 @@ function writeJUnit(results: readonly FileResult[], unfinished: readonly string[
     formatWarnings(file, json).map((text) => ({ subject: file, text })),
   );
   writeOutput(
-    { flag: '--junit', path: junit, format: RESULT_FORMATS.junit },
+    { flag: '--junit', path: junit, format: OUTPUT_FORMATS.junit },
     formatJUnitXml([...results.map(toJunitResult), ...skipped], warnings),
+    terminal,
   );
 }
 

@@ -3,7 +3,7 @@
 import type { EventRecord } from '../../kernel/world.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { formatTraceHeader, formatTraceLine } from '../../simulation/trace-text.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { openOutput } from '../io/output.ts';
 
 export interface TraceFile {
@@ -15,7 +15,7 @@ const FLUSH_THRESHOLD = 65_536;
 
 /** Opens the file. Throws InputError if it cannot be written. */
 export function openTraceFile(flag: string, path: string, run: Run): TraceFile {
-  const file = openOutput({ flag, path, format: RESULT_FORMATS.trace });
+  const file = openOutput({ flag, path, format: OUTPUT_FORMATS.trace });
   let buffer = '';
   const flush = (): void => {
     const text = buffer;

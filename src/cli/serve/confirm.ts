@@ -10,7 +10,7 @@ import { detectRelease, type ZooKeeperRelease } from '../../real-server/release.
 import { InputError } from '../../scenario/input-error.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { RESULT_FORMATS } from '../io/output-formats.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { assertWritable, ensureWritableDirectory, writeOutput } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { readRunInput } from '../io/run-input.ts';
@@ -82,7 +82,11 @@ async function confirmWithServer(
   );
 
   if (flags.record !== undefined) {
-    writeOutput({ flag: '--record', path: flags.record, format: RESULT_FORMATS.recording }, done.real.recording);
+    writeOutput(
+      { flag: '--record', path: flags.record, format: OUTPUT_FORMATS.recording },
+      done.real.recording,
+      terminal,
+    );
   }
 
   const wallMs = performance.now() - start;
@@ -130,8 +134,9 @@ async function confirmFile(named: string, flags: ConfirmFlags, terminal: Termina
 
   if (recorded !== undefined && flags.record !== undefined) {
     writeOutput(
-      { flag: '--record', path: flags.record, format: RESULT_FORMATS.recording },
+      { flag: '--record', path: flags.record, format: OUTPUT_FORMATS.recording },
       recorded.done.real.recording,
+      terminal,
     );
   }
 
@@ -243,7 +248,7 @@ function checkFlags({ out, record, jar }: ConfirmFlags): string {
   if (out !== undefined && existsSync(out)) {
     throw new InputError({ file: '--out', line: 0, column: 0 }, `${out} already exists. Name a new directory.`);
   }
-  if (record !== undefined) assertWritable({ flag: '--record', path: record, format: RESULT_FORMATS.recording });
+  if (record !== undefined) assertWritable({ flag: '--record', path: record, format: OUTPUT_FORMATS.recording });
   if (out !== undefined) tryNewFolder(out);
   return resolveClassPath(jar);
 }

@@ -18,8 +18,8 @@ import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { EDITABLE_FORMATS, RESULT_FORMATS } from '../io/output-formats.ts';
-import { assertWritable, writeEditableOutput } from '../io/output.ts';
+import { OUTPUT_FORMATS } from '../io/output-formats.ts';
+import { assertWritable, writeOutput } from '../io/output.ts';
 import { parsePort } from '../io/port.ts';
 import { reportError } from '../io/report-error.ts';
 import { parseRunOptions, type RunFlags } from '../io/run-options.ts';
@@ -86,7 +86,7 @@ async function serve(
   }
 
   if (flags.record !== undefined) {
-    assertWritable({ flag: '--record', path: flags.record, format: RESULT_FORMATS.recording });
+    assertWritable({ flag: '--record', path: flags.record, format: OUTPUT_FORMATS.recording });
   }
 
   const { promise: broken, reject: fail } = Promise.withResolvers<never>();
@@ -156,7 +156,7 @@ function makeChaosReporter(
   log: (line: string) => void,
   terminal: Terminal,
 ): NonNullable<ServingOptions['onChaos']> {
-  const file = path === undefined ? null : { flag: '--save-script', path, format: EDITABLE_FORMATS.script };
+  const file = path === undefined ? null : { flag: '--save-script', path, format: OUTPUT_FORMATS.script };
   if (file !== null) assertWritable(file);
 
   let ownTexts: string[] = [];
@@ -165,7 +165,7 @@ function makeChaosReporter(
     if (file === null) return;
 
     try {
-      writeEditableOutput({ ...file, ownTexts }, text, terminal);
+      writeOutput({ ...file, ownTexts }, text, terminal);
       ownTexts = [text];
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

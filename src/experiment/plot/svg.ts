@@ -82,7 +82,7 @@ export function formatSvg({ title, notes, panels }: SvgDocument): string {
 
   const [outerWidth, outerHeight] = [width + 2 * MARGIN, y + MARGIN - 8];
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${outerWidth}" height="${outerHeight}" viewBox="0 0 ${outerWidth} ${outerHeight}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${outerWidth}" height="${outerHeight}" viewBox="0 0 ${outerWidth} ${outerHeight}" role="img" data-zablab="plot">`,
     `<title>${escapeXml(title)}</title>`,
     `<desc>${escapeXml(notes.join(' '))}</desc>`,
     `<style>text{font:${FONT_PX}px Helvetica,Arial,sans-serif}.strong,.title{font-weight:bold}.title{font-size:18px}path{fill:none}`,

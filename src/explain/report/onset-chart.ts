@@ -52,7 +52,7 @@ export function onsetSvg(onset: OnsetAnalysisProgress, report: RunReportData): s
   const { rise, words, lines } = summarizeOnset(onset, report);
   const height = BOTTOM + 96 + lines.length * ROW_HEIGHT;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" data-zablab="onset">`,
     `<title>${escapeXml(WORDS.onsetTitle(report.run.scenario.document.name))}</title><style>${STYLE}</style>`,
     `<rect class="paper" width="${WIDTH}" height="${height}"/>`,
     svgText(24, 36, 'title', WORDS.onset),

@@ -66,7 +66,7 @@ export function drawSpaceTime(report: SpaceTimeDiagramInput): string {
   ].join(' · ');
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" data-zablab="space-time">`,
     `<title>${escapeXml(title)}</title><style>${STYLE}</style>`,
     `<defs>${MESSAGE_FAMILIES.map(arrowheadSvg).join('')}</defs>`,
     `<rect class="paper" width="${width}" height="${height}"/>`,

@@ -48,7 +48,12 @@ export function writeSheet(questions: readonly Question[], seeds: readonly numbe
 }
 
 /** A table of all the answers comes first, for marking, and then each variant with its reasons. */
-export function writeKey(questions: readonly Question[], seeds: readonly number[], site: string): string {
+export function writeKey(
+  questions: readonly Question[],
+  seeds: readonly number[],
+  site: string,
+  secret: string,
+): string {
   const rows = seeds.map((seed) =>
     tag(
       'tr',
@@ -70,7 +75,15 @@ export function writeKey(questions: readonly Question[], seeds: readonly number[
       }),
     ),
   );
-  return writePage('Key', [tag('section', drawHeader('Key', 'The boxes to tick'), summary), ...pages]);
+  return writePage('Key', [
+    tag('section', drawHeader('Key', 'The boxes to tick'), describeSecret(secret), summary),
+    ...pages,
+  ]);
+}
+
+function describeSecret(secret: string): Markup {
+  if (secret === '') return tag('p', "This sheet is public: Practice shows its built-in problems' answers.");
+  return tag('p', 'Secret: ', tag('code', secret), '. Pass it as --secret to make the same sheet again.');
 }
 
 function listProblems(questions: readonly Question[], seed: number): { title: string; problem: Problem }[] {

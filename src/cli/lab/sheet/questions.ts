@@ -20,6 +20,8 @@ export interface Variant {
 }
 
 export interface Question {
+  /** The kind or file on the command line. */
+  readonly source: string;
   /** With its number, as in "1. Who can win?". */
   readonly title: string;
   /** The start of its figures' names, as in "1-winners". */
@@ -52,7 +54,7 @@ export async function setQuestions({ sources, seeds, secret }: SheetRequest, ter
         : { title: KIND_SUMMARIES[kind].title, problemAt: (seed: number) => generateProblem(kind, seed, salt) };
 
     const variants = seeds.map((seed) => ({ seed, problem: problemAt(seed) }));
-    questions.push({ title: `${i + 1}. ${title}`, slug: `${i + 1}-${kind ?? 'own'}`, variants });
+    questions.push({ source, title: `${i + 1}. ${title}`, slug: `${i + 1}-${kind ?? 'own'}`, variants });
   }
   return questions;
 }

@@ -1,7 +1,8 @@
 /** `zablab lab sheet`: writes printable problem sheets, their key, and quiz pools. */
 
+import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { formatCount, pluralize } from '../../../base/english.ts';
 import { compareText, escapeControlChars } from '../../../base/text.ts';
 import { LOCAL_WEB_UI_URL } from '../../../library/errors.ts';
@@ -9,12 +10,11 @@ import { findKind } from '../../../practice/kinds.ts';
 import { parseSeedRange } from '../../../scenario/experiment-keys.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../../io/exit-code.ts';
-import { RESULT_FORMATS, type ResultFormat } from '../../io/output-formats.ts';
-import { assertWritable, ensureWritableDirectory, writeOutput } from '../../io/output.ts';
 import { printResult, type OutputFlags } from '../../io/printer.ts';
 import { wholeFileLocation } from '../../io/scenario-input.ts';
 import type { Terminal } from '../../io/terminal.ts';
 import { drawSvg } from './figure.ts';
+import { KEY_FILE, readSheetSecret, writeSheetFolder, type SheetFile } from './folder.ts';
 import { writeMoodleXml } from './moodle.ts';
 import { writeKey, writeSheet } from './pages.ts';
 import { buildPool } from './pool.ts';
@@ -24,54 +24,37 @@ import { listDistinct, setQuestions, type Question } from './questions.ts';
 export interface LabSheetFlags extends OutputFlags {
   readonly seeds?: string;
   readonly secret?: string;
+  readonly public?: boolean;
   readonly out?: string;
 }
 
-interface SheetFile {
-  readonly name: string;
-  readonly format: ResultFormat;
-  readonly content: string | Uint8Array;
-}
-
 const VARIANTS_MAX = 1000;
+const SECRET_BYTES = 10;
 
 export async function labSheetCommand(
   sources: readonly string[],
   flags: LabSheetFlags,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const { out = 'sheet', secret = '' } = flags;
-  if (flags.secret === '') throw new InputError(wholeFileLocation('--secret'), 'is empty, so it would hide nothing.');
-
+  const { out = 'sheet' } = flags;
+  const secret = chooseSecret(flags, out);
   const seeds = listSeeds(flags.seeds ?? '1..30');
   const questions = await setQuestions({ sources, seeds, secret }, terminal);
   const site = process.env['ZABLAB_PAGE'] || null;
 
-  // All are checked first, so that a sheet never ends up beside another one's key.
-  const files = buildFiles(questions, seeds, site).map(({ name, ...file }) => ({
-    ...file,
-    flag: '--out',
-    path: join(out, name),
-  }));
-  ensureWritableDirectory('--out', join(out, 'figures'));
-  files.forEach(assertWritable);
-  for (const file of files) writeOutput(file, file.content);
+  const files = buildFiles(questions, seeds, site, secret);
+  const problems = questions.map((question) => identifyProblem(question, out));
+  writeSheetFolder(out, { secret, problems, files }, terminal);
 
-  const isPublic = secret === '' && sources.some((source) => findKind(source) !== null);
+  const paths = files.map(({ name }) => join(out, name));
   const advice = [
     ...questions.flatMap((question) => describeRepeats(question) ?? []),
-    ...describeOtherFigures(
-      join(out, 'figures'),
-      files.map(({ path }) => path),
-    ),
-    ...(isPublic
-      ? ["Practice shows these problems' answers to anyone who types a variant's number. For credit, add --secret."]
-      : []),
+    ...describeOtherFigures(join(out, 'figures'), paths),
     ...(site === null ? ["The pools' feedback has no links. To add them, set ZABLAB_PAGE to your site's URL."] : []),
   ];
 
   printResult(terminal, flags, {
-    json: { formatVersion: 1, directory: out, files: files.map(({ path }) => path) },
+    json: { formatVersion: 1, directory: out, files: paths },
     answer: `Wrote ${pluralize(seeds.length, 'variant')} of ${pluralize(questions.length, 'problem')} to ${escapeControlChars(out)}.\n`,
     rest: [
       'Print sheet.html for the students. key.html, moodle.xml, and qti.zip have the answers.',
@@ -80,6 +63,23 @@ export async function labSheetCommand(
     ].join('\n'),
   });
   return EXIT_CODE.ok;
+}
+
+/** Returns an empty secret for a public sheet, whose variants are Practice's problems. */
+function chooseSecret({ secret, public: isPublic = false }: LabSheetFlags, out: string): string {
+  if (secret === '') throw new InputError(wholeFileLocation('--secret'), 'is empty, so it would hide nothing.');
+  if (isPublic && secret !== undefined) {
+    throw new InputError(wholeFileLocation('--public'), "can't be combined with --secret. Remove one of them.");
+  }
+
+  if (isPublic) return '';
+  return secret ?? readSheetSecret(out) ?? randomBytes(SECRET_BYTES).toString('hex');
+}
+
+/** Returns a name that doesn't depend on where the command runs, or on edits to the problem's file. */
+function identifyProblem({ source, title }: Question, out: string): string {
+  if (source === '-') return title;
+  return findKind(source) ?? relative(out, source);
 }
 
 function listSeeds(text: string): number[] {
@@ -100,21 +100,25 @@ function listSeeds(text: string): number[] {
   );
 }
 
-function buildFiles(questions: readonly Question[], seeds: readonly number[], site: string | null): SheetFile[] {
+function buildFiles(
+  questions: readonly Question[],
+  seeds: readonly number[],
+  site: string | null,
+  secret: string,
+): SheetFile[] {
   const pool = buildPool(questions, site);
   const figures = questions.flatMap(({ slug, variants }) =>
     variants.map(({ seed, problem }) => ({
-      name: join('figures', `${slug}-${seed}.svg`),
-      format: RESULT_FORMATS.svg,
+      name: `figures/${slug}-${seed}.svg`,
       content: drawSvg(problem.figure),
     })),
   );
 
   return [
-    { name: 'sheet.html', format: RESULT_FORMATS.sheet, content: writeSheet(questions, seeds) },
-    { name: 'key.html', format: RESULT_FORMATS.sheet, content: writeKey(questions, seeds, site ?? LOCAL_WEB_UI_URL) },
-    { name: 'moodle.xml', format: RESULT_FORMATS.moodlePool, content: writeMoodleXml(pool) },
-    { name: 'qti.zip', format: RESULT_FORMATS.qtiPool, content: writeQtiZip(pool) },
+    { name: 'sheet.html', content: writeSheet(questions, seeds) },
+    { name: KEY_FILE, content: writeKey(questions, seeds, site ?? LOCAL_WEB_UI_URL, secret) },
+    { name: 'moodle.xml', content: writeMoodleXml(pool) },
+    { name: 'qti.zip', content: writeQtiZip(pool) },
     ...figures,
   ];
 }
