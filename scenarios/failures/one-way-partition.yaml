@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: One-way partition
 about: >
-  The leader's packets reach the other servers, but theirs don't reach the leader. The followers still hear its pings, so they'd keep following. The
-  leader gets no replies and closes their connections, so the followers elect a new leader. Only then does the old leader step down for lack of a
-  quorum. It sends its vote but hears no reply, so it can't rejoin until the partition heals.
+  The leader's packets reach the other servers, but theirs don't reach the leader. TCP's acknowledgments are lost too, so the leader's
+  connections soon stop sending, and the followers no longer hear its pings. They time out and elect a new leader, and the old leader steps down for
+  lack of a quorum. It sends its vote but hears no reply, so it can't rejoin until the partition heals.
 clients:
   - name: alice
     timeout: 40s
@@ -31,8 +31,7 @@ expect:
   - deaf is FOLLOWING
   - same tree on all
   - order:
-      - { note: left-role, at: others, why: leader-lost }
+      - { note: left-role, at: others, why: leader-silent }
       - { note: established, epoch: 2 }
-      - { note: left-role, at: deaf, why: no-quorum }
   - holds: [I-LEAD, I-LOSS]
 begin: /a = 1 on leader && alice is idle

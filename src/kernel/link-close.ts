@@ -23,6 +23,7 @@ import type { Flow, InFlight, LinkEnd, LinkPart, Side } from './network-state.ts
 import { scheduleLink } from './schedule.ts';
 import { nextRetransmission } from './tcp/backoff.ts';
 import { SYN_TIMEOUT_US } from './tcp/linux-timers.ts';
+import { waitsForAck } from './tcp/missing-acks.ts';
 import { wakeConnectingThread, wakeReader, wakeWriters } from './wake.ts';
 import type { World } from './world.ts';
 
@@ -108,7 +109,7 @@ function closeSide(world: World, link: LinkPart, side: Side, state: 'closed' | '
   end.giveUpAt = Infinity;
   refill(inward.queue);
   if (isKnown && outward.end === null) {
-    const held = !canDeliverOn(world, link, side);
+    const held = !canDeliverOn(world, link, side) || waitsForAck(world, link, side, world.now);
     const when = Math.max(
       outward.lastAt,
       lastArrival(outward),

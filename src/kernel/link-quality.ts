@@ -5,9 +5,9 @@
 
 import { own, peek, type Ref } from '../base/parts.ts';
 import { lastArrival } from './link-close.ts';
-import { afterPathChange, holdArrivals } from './link-cut.ts';
+import { afterPathChange, holdArrivals, isHeldBack } from './link-cut.ts';
 import { qualityOn } from './link-path.ts';
-import type { Flow, LinkPart, Side } from './network-state.ts';
+import type { LinkPart, Side } from './network-state.ts';
 import { hastenControlPackets, redrawRetries } from './tcp/fixed-retries.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
 import type { World } from './world.ts';
@@ -76,9 +76,4 @@ function changeFixedRetries(world: World, slot: Ref<LinkPart>, side: Side, hasLo
 
   if (isHeldBack(link.flows[side])) afterPathChange(world, slot, side);
   hastenControlPackets(world, slot, side, heldUpUntil);
-}
-
-/** A packet that would lose every retransmission waits as it does in a cut. */
-function isHeldBack({ queue }: Flow): boolean {
-  return queue.items.slice(queue.head).some(({ held }) => held === 'partition');
 }

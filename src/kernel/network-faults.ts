@@ -31,6 +31,7 @@ import {
 import { hostOfEndpoint, isGuest, withGuests } from './node-index.ts';
 import { isUp } from './node.ts';
 import { loseTransmission, recoversLosses } from './tcp/loss-recovery.ts';
+import { waitsForAck } from './tcp/missing-acks.ts';
 import type { World } from './world.ts';
 
 const BREAK = streamOf('break');
@@ -249,7 +250,9 @@ export function applyPacketFault(world: World, name: PacketName, action: Touch):
     else if (action === 'lose') loseOnce(world, own(world.parts, slot), name.direction, i, entry);
     else if (action === 'duplicate') items.splice(i, 0, entry);
     else if (action === 'hold') items[i] = { ...entry, at: Infinity, held: 'rule' };
-    else if (action === 'release') {
+    else if (action === 'release' && waitsForAck(world, link, name.direction, entry.sentAt)) {
+      items[i] = { ...entry, held: 'partition' };
+    } else if (action === 'release') {
       items[i] = { ...entry, at: canDeliverOn(world, link, name.direction) ? world.now : Infinity, held: null };
     } else if (action === 'deliver') bringForward(items, first, i, world.now);
     else items[i] = { ...entry, at: Math.max(world.now, action.at), held: null };
@@ -282,7 +285,9 @@ function predictResult(
   if (action === 'hold') return held === 'rule' ? 'already' : 'done';
   if (action === 'release' && held !== 'partition') return held === null ? 'already' : 'done';
   if (action === 'deliver' && packets.every(({ at }) => at <= world.now)) return 'already';
-  if (isBlockedOn(world, link, side)) return 'partition';
+
+  const isUnsent = packets.some(({ sentAt }) => waitsForAck(world, link, side, sentAt));
+  if (isUnsent || isBlockedOn(world, link, side)) return 'partition';
   return held === 'partition' || !canDeliverOn(world, link, side) ? 'no-receiver' : 'done';
 }
 

@@ -22,9 +22,10 @@ export function nextRetransmission(world: World, link: Readonly<LinkPart>, side:
   const { network } = world.config;
   if (network.tcp === undefined) return { at: world.now + fixedResumeUs(network), timeouts: 0 };
 
-  const { queue, end } = link.flows[side];
+  const { queue, end, unackedSince } = link.flows[side];
   const oldest = queue.items.find(({ held }, i) => i >= queue.head && held === 'partition');
-  return nextLinuxRetransmission(world, link, oldest?.sentAt ?? end?.sentAt ?? world.now);
+  const heldSince = oldest?.sentAt ?? end?.sentAt ?? world.now;
+  return nextLinuxRetransmission(world, link, Math.min(unackedSince, heldSince));
 }
 
 /** Returns Linux's next retransmission of a packet that has gone unanswered since `sentAt`. */
