@@ -5,7 +5,10 @@ export type TimingName = 'simple' | 'realistic';
 export interface Timing {
   /** ClientCnxnSocketNIO.cleanup sleeps this long after each lost connection or failed attempt. */
   readonly cleanupPauseMs: number;
-  /** Whether each server's session ticks have their own origin, as System.nanoTime does. */
+  /**
+   * Whether the ticks at which a server expires sessions and connections have their own origin, as System.nanoTime
+   * does.
+   */
   readonly hasTickPhase: boolean;
   /** Age at which the page cache writes a dirty file back; null for never. */
   readonly writeBackUs: number | null;

@@ -8,6 +8,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { EXPERIMENT_TEMPLATE } from '../../web/text/what-if.ts';
+import { runText } from '../support/run-text.ts';
 import { SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => String(i + 1));
@@ -107,4 +108,15 @@ test('a cut-off server in read-only mode reveals uncommitted writes only with th
   expect(violations('mutations: read-only-serves-uncommitted').filter((text) => text.startsWith('I-UNC'))).toHaveLength(
     6,
   );
+});
+
+test("a server doesn't close a silent connection before its session expires", () => {
+  // The session's tick is also one of the connections' ticks, which come every 10 s.
+  const head = 'ensemble: { servers: 1 }\nclients: [{ name: app, timeout: 8s }]';
+  const early = SEEDS.filter((seed) => {
+    const { notes } = runText(head, ['until: all serving', 'app: create -e /a', 'pause: app', 'wait: 25s'], { seed });
+    const timeOf = (type: string): number => notes.findLast((note) => note.type === type)!.atUs;
+    return timeOf('connection-closed') < timeOf('session-expired') - 1000;
+  });
+  expect(early).toEqual([]);
 });

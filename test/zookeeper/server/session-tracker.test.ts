@@ -46,8 +46,8 @@ test('a session expires within one tick after its timeout, counted from the last
   expect(expiresAt % TICK_US).toBe(0);
   expect(expiresAt - ctx.now).toBeGreaterThan(4_000_000);
   expect(expiresAt - ctx.now).toBeLessThanOrEqual(4_000_000 + TICK_US);
-  expect(bucketOf(TICK_US, TICK_US)).toBe(2 * TICK_US);
-  expect(bucketOf(TICK_US - 1, TICK_US)).toBe(TICK_US);
+  expect(bucketOf(TICK_US, TICK_US, 0)).toBe(2 * TICK_US);
+  expect(bucketOf(TICK_US - 1, TICK_US, 0)).toBe(TICK_US);
 });
 
 test('when its bucket expires, a session is marked closing and a closeSession is submitted without a connection [SESS-16]', () => {
@@ -153,7 +153,7 @@ test('a new leader starts tracking every session in the table, with no owner [SE
     owner: null,
     ownerConnection: -1,
     isForced: false,
-    expiresAt: bucketOf(ctx.now + 6_000_000, TICK_US),
+    expiresAt: bucketOf(ctx.now + 6_000_000, TICK_US, 0),
   });
 });
 
@@ -187,7 +187,7 @@ test('touches of a PING reach the leader; revalidation makes the handler the own
     ]),
   );
 
-  expect(tracker(ctx).sessions.get(S)!.expiresAt).toBe(bucketOf(ctx.now + 4_000_000, TICK_US));
+  expect(tracker(ctx).sessions.get(S)!.expiresAt).toBe(bucketOf(ctx.now + 4_000_000, TICK_US, 0));
   asPeer(ctx, () => expect(application.revalidate(ctx, S, 4000, 5, 9)).toBe(true));
   expect(tracker(ctx).sessions.get(S)).toMatchObject({ owner: 5, ownerConnection: 9 });
   asPeer(ctx, () => expect(application.revalidate(ctx, T, 4000, 5, 9)).toBe(false));
