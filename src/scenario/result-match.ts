@@ -48,7 +48,11 @@ const ERRORS: Readonly<Record<ErrorCode, true>> = {
 export const RESULT_NAMES: readonly string[] = ['ok', ...Object.keys(ERRORS)];
 
 const FIELD = /^(\w+) = (\S+)$/;
-const FIELDS: readonly string[] = STAT_FIELDS;
+/** zkCli prints these two under other names, and the zxids with a capital, as in cZxid. */
+const ZKCLI_FIELDS: ReadonlyMap<string, string> = new Map([
+  ['dataversion', 'version'],
+  ['aclversion', 'aversion'],
+]);
 
 /** Operations that print nothing, or only a Stat. */
 const OPS_WITHOUT_OUTPUT: readonly Submission['op'][] = [
@@ -76,9 +80,8 @@ const OPS_WITH_STAT: readonly Submission['op'][] = ['exists', 'setData', 'setACL
  */
 export function choicesIfImpossibleResult({ op }: Submission, text: string): readonly string[] | null {
   if (!OPS_WITHOUT_OUTPUT.includes(op)) return null;
-  const field = FIELD.exec(text)?.[1];
-  if (OPS_WITH_STAT.includes(op) && field !== undefined) {
-    return FIELDS.includes(field) ? null : FIELDS.map((each) => `${each} = VALUE`);
+  if (OPS_WITH_STAT.includes(op) && FIELD.test(text)) {
+    return statFieldIn(text) === null ? STAT_FIELDS.map((each) => `${each} = VALUE`) : null;
   }
   return RESULT_NAMES.includes(text) ? null : RESULT_NAMES;
 }
@@ -141,7 +144,10 @@ export function matchesResult(text: string, answer: OperationResult): boolean {
   if (error !== 'OK' || result === null) return false;
   if (resultText(result) === text) return true;
 
-  const [, field = '', value = ''] = FIELD.exec(text) ?? [];
+  const field = statFieldIn(text);
+  const value = FIELD.exec(text)?.[2];
+  if (field === null || value === undefined) return false;
+
   const actual = statField(result, field);
   return actual !== null && (actual === value || isSameNumber(field, actual, value));
 }
@@ -160,13 +166,16 @@ export function matchesSequenceResult(text: string, { error, output }: SequenceO
 
 /** Returns the field of the Stat that an expectation names; null if it names none. */
 export function statFieldIn(text: string): string | null {
-  return FIELDS.find((field) => field === FIELD.exec(text)?.[1]) ?? null;
+  const written = FIELD.exec(text)?.[1]?.toLowerCase();
+  if (written === undefined) return null;
+
+  return ZKCLI_FIELDS.get(written) ?? STAT_FIELDS.find((field) => field.toLowerCase() === written) ?? null;
 }
 
 /** If the expectation names a field of the Stat, returns it with its actual value, such as `version = 0`. */
 export function describeStatField(text: string, { result }: OperationResult): string | null {
-  const field = FIELD.exec(text)?.[1];
-  const value = field === undefined || result === null ? null : statField(result, field);
+  const field = statFieldIn(text);
+  const value = field === null || result === null ? null : statField(result, field);
   return value === null ? null : `${field} = ${value}`;
 }
 
