@@ -25,6 +25,12 @@ export function isDataFile(name: string): boolean {
   return isLog(name) || isSnapshot(name) || EPOCH_FILE_NAMES.some((each) => each === name);
 }
 
+/** Whether the directory is a server's. A wiped one has only its myid, but still takes part in the others' election. */
+export function belongsToServer({ sid, files }: ScannedDirectory, all: readonly ScannedDirectory[]): boolean {
+  const candidates = sid === null ? files : all.flatMap((each) => each.files);
+  return candidates.some(({ name }) => isDataFile(name));
+}
+
 export function parseMyid(text: string): number | null {
   return /^\d{1,3}$/.test(text.trim()) ? Number(text) : null;
 }

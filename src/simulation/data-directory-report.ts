@@ -81,10 +81,17 @@ export function buildDirectoryReport(
       };
     }),
     history: servers.length === 1 ? [] : history.map((each) => describeHeldRange(each, names)),
-    outcome: next.leader === null ? 'no leader is elected' : `${next.leader} becomes the leader of epoch ${next.epoch}`,
+    outcome: describeOutcome(next),
     preset: next.preset,
     warnings: directoryWarnings(servers, next),
   };
+}
+
+function describeOutcome(next: StartPrediction): string {
+  if (next.leader === null) return next.isStandalone ? "the server doesn't start" : 'no leader is elected';
+  return next.isStandalone
+    ? `${next.leader} starts in standalone mode`
+    : `${next.leader} becomes the leader of epoch ${next.epoch}`;
 }
 
 export function directoryWarnings(servers: readonly InspectedDirectory[], next: StartPrediction): string[] {
@@ -107,7 +114,9 @@ function fileWarnings(servers: readonly InspectedDirectory[], { preset }: StartP
       : `Back up ${name}'s directories. Then move its snapshots and epoch files to the dataDir, and its logs to the dataLogDir. A scenario made from these directories starts as if you had.`,
   );
 
-  const bare = servers.filter(({ directory }) => directory.snapshots.length === 0).map(({ name }) => name);
+  const bare = servers
+    .filter(({ directory }) => directory.snapshots.length === 0 && directory.logs.length > 0)
+    .map(({ name }) => name);
   const renamed = servers.flatMap(({ name, sid, myid, path }) =>
     myid === null || myid === sid
       ? []
@@ -131,14 +140,9 @@ function startText(
       : `replays ${pluralize(replayed, 'transaction')} through ${zxidText(lastZxid ?? 0)}`;
 
   const hasAll = next.servers.find((server) => server.name === next.leader)?.lastZxid === lastZxid;
+  const leads = next.isStandalone ? 'serves on its own' : 'becomes the leader';
   const joins =
-    name === next.leader
-      ? 'becomes the leader'
-      : sync === null
-        ? null
-        : hasAll
-          ? 'is already up to date'
-          : SYNC_MODE_TEXT[sync];
+    name === next.leader ? leads : sync === null ? null : hasAll ? 'is already up to date' : SYNC_MODE_TEXT[sync];
 
   const then = joinFailure === null ? joins : "can't join";
   const wrong = `. ${digests.wrong} of ${digests.compared} digests don't match, starting at ${zxidText(digests.firstWrong ?? 0)}`;

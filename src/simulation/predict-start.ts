@@ -44,6 +44,8 @@ export interface ServerStartPrediction {
 
 export interface StartPrediction {
   readonly preset: string;
+  /** A standalone server holds no election, but counts as the `leader` once it serves. */
+  readonly isStandalone: boolean;
   readonly leader: string | null;
   readonly epoch: number | null;
   /** Servers whose acceptedEpoch is too high unless they're among the first to connect to the leader. */
@@ -116,7 +118,8 @@ export function predictStart(
         : (draft.joinFailure ?? `it isn't synchronized within ${ELECTION_TIMEOUT}`);
   }
 
-  return { preset, ...made, racing: findRacingServers(servers, drafts, made.leader), servers: drafts, narration };
+  const racing = findRacingServers(servers, drafts, made.leader);
+  return { preset, isStandalone: runsAlone(servers), ...made, racing, servers: drafts, narration };
 }
 
 function updatePrediction(draft: DraftPrediction, note: EventNote, names: NameLookup): void {
@@ -173,13 +176,16 @@ function startScenarioText(servers: readonly ServerWithDirectory[]): string {
   });
 }
 
+/** Epoch files show that the server belongs to an ensemble, even if only its directory was given. */
+function runsAlone(servers: readonly ServerWithDirectory[]): boolean {
+  return servers.length === 1 && servers.every(({ directory }) => directory.epochs.currentEpoch === null);
+}
+
 /** Returns the `ensemble` section of a scenario with these servers. */
 export function ensembleSection(servers: readonly ServerWithDirectory[]) {
-  // Epoch files show that the server belongs to an ensemble, even if only its directory was given.
-  const isAlone = servers.length === 1 && servers.every(({ directory }) => directory.epochs.currentEpoch === null);
   return {
     servers: servers.map(({ name, sid }) => ({ name, sid })),
-    standaloneEnabled: isAlone,
+    standaloneEnabled: runsAlone(servers),
     extendedTypesEnabled: true,
   };
 }

@@ -127,10 +127,10 @@ export function describeMissingFiles(name: string, { logs, snapshots, epochs }: 
     return `${name} has ${epoch > 0 ? `reached epoch ${epoch}` : 'a snapshot'} but has no transaction logs, so its latest writes may be missing here. If it has a separate dataLogDir, add that directory.`;
   }
 
+  if (snapshots.length + logs.length === 0) return `${name} has no data, so it starts empty.`;
+
   if (snapshots.length === 0 && epochs.currentEpoch === null) {
-    return logs.length === 0
-      ? `${name} has no data, so it starts empty.`
-      : `${name} has only transaction logs. If this is its dataLogDir, add its dataDir too.`;
+    return `${name} has only transaction logs. If this is its dataLogDir, add its dataDir too.`;
   }
 
   const from = newest ?? 0;

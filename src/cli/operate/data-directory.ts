@@ -7,6 +7,7 @@ import { joinFirstFew } from '../../base/english.ts';
 import { readDataDirectory, type DirectoryFile } from '../../datadir/directory.ts';
 import { withReadProgress } from '../../datadir/read-progress.ts';
 import {
+  belongsToServer,
   isDataFile,
   pairDataAndLogDirectories,
   parseMyid,
@@ -54,7 +55,6 @@ export function openDataDirectories(
     onSkipped(`skipped ${joinFirstFew(unused)}. To inspect a directory that holds a server's data, name it`);
   }
 
-  const hasData = servers.some(({ files }) => files.some(({ name }) => /^(?:log|snapshot)\./.test(name)));
   const metered = meterReads(
     servers.flatMap(({ files }) => files),
     limit ?? { bytes: Infinity },
@@ -64,9 +64,7 @@ export function openDataDirectories(
     const directory = withReadErrors(server.path, () =>
       readDataDirectory(server.files.map((file) => metered(file, server.path))),
     );
-    // A wiped server still takes part in the others' election.
-    const isWiped = hasData && server.sid !== null && !server.files.some(({ name }) => isDataFile(name));
-    if (directory.logs.length + directory.snapshots.length === 0 && !isWiped) {
+    if (!belongsToServer(server, servers)) {
       throw new InputError(
         wholeFileLocation(server.path),
         'this directory has no log.* or snapshot.* files. If the server has a separate dataLogDir, name that too.',

@@ -1,6 +1,6 @@
 // Data directories as operators really have them: split in two, incomplete, or from ZooKeeper 3.4.
 
-import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inspectJson } from '../../../src/cli/operate/inspect-json.ts';
@@ -182,4 +182,24 @@ test('a scenario starts from split directories, and its conditions can name thei
   rmSync(join(top, 's2/datalog'), { recursive: true });
   mkdirSync(join(top, 's2/datalog'));
   expect((await zablab(['run', join(top, 'run.yaml')])).err).toMatch(/warning: s2 .* no transaction logs/);
+});
+
+test.for([[['s1']], [NAMES]])(
+  'servers with only their epochs get a warning and a prediction: %j',
+  async ([bare = []]) => {
+    const top = copyOfThree();
+    for (const name of bare) {
+      for (const file of globSync(join(top, name, 'version-2/{log,snapshot}.*'))) rmSync(file);
+    }
+
+    const { leader, warnings } = await inspect(...NAMES.map((name) => join(top, name)));
+    expect(leader).not.toBeNull();
+    expect(warnings).toEqual(bare.map((name) => expect.stringMatching(`^${name} .* no transaction logs`)));
+  },
+);
+
+test("a standalone server's next start has no leader and no epoch", async () => {
+  const { out } = await zablab(['inspect', `${fixtures}3.5.10`]);
+  expect(out).toContain('s1 starts in standalone mode');
+  expect(out).not.toMatch(/leader|epoch/);
 });

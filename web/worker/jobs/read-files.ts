@@ -3,6 +3,7 @@ import { compareDirectories } from '../../../src/datadir/compare.ts';
 import { readDataDirectory, type DirectoryFile } from '../../../src/datadir/directory.ts';
 import { withReadProgress } from '../../../src/datadir/read-progress.ts';
 import {
+  belongsToServer,
   isDataFile,
   pairDataAndLogDirectories,
   parseMyid,
@@ -184,7 +185,7 @@ function openDirectories(files: readonly DroppedFile[], onPiece: (bytes: number)
     directory: readDataDirectory(server.files.map(metered)),
   }));
 
-  const opened = all.filter(({ directory }) => directory.logs.length + directory.snapshots.length > 0);
+  const opened = all.filter((each) => belongsToServer(each, all));
   return {
     opened,
     empty: all.filter((each) => !opened.includes(each)).map(({ path }) => ({ path, why: NO_DATA_ERROR })),
