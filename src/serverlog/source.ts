@@ -38,6 +38,8 @@ export interface TimeSpan {
 /** Time that a server spent in one state, as far as its log shows. */
 export interface StatePeriod extends TimeSpan {
   readonly state: ServerState;
+  /** The server that a follower follows, if the votes in its log show that. */
+  readonly leader?: string;
 }
 
 /** Time between two consecutive entries of a server that may be the leader. */
@@ -70,6 +72,8 @@ export interface LogSource {
   /** For each rule and peer, the entries that match, in bursts. */
   readonly sightings: Map<string, RuleMatches[]>;
   state: LoggedState | null;
+  /** The server that it would follow if its election ended now; null if no vote has shown that. */
+  candidate: string | null;
   isSyncing: boolean;
   readonly periods: Writable<StatePeriod>[];
   /** The period that the next entry extends; null while no process runs. */
@@ -193,6 +197,7 @@ function newSource({ file, all }: LogFileSources, entry: ServerLogEntry): LogSou
     latest: new Map(),
     sightings: new Map(),
     state: null,
+    candidate: null,
     isSyncing: false,
     periods: [],
     period: null,

@@ -69,7 +69,9 @@ function hasRunAlone(source: LogSource): boolean {
 }
 
 function beginPeriod(source: LogSource, period: StatePeriod): void {
-  source.period = { ...period };
+  const leader = period.state === 'following' ? source.candidate : null;
+  source.candidate = null;
+  source.period = { ...period, ...(leader !== null && { leader }) };
   source.state = period.state;
   source.periods.push(source.period);
   source.settledSilences = source.silences.length;
@@ -100,6 +102,8 @@ export function recordFacts(source: LogSource, { atMs, context }: ServerLogEntry
   const vote = voteKey(known.values);
   if (vote !== null && voteArrivals.size < VOTES_MAX && !voteArrivals.has(vote)) voteArrivals.set(vote, atMs);
 
+  recordCandidate(source, known);
+
   // Votes name their sender, which is safer than an address, because servers can share a host.
   const caller = known.values.get('caller');
   if (caller !== undefined && voteArrivals.size > 0) return 0;
@@ -110,6 +114,14 @@ export function recordFacts(source: LogSource, { atMs, context }: ServerLogEntry
     .filter((fact) => isNewFact(fact, contacts));
   facts.push(...news);
   return news.length;
+}
+
+/** A server follows the one that it last voted for, unless it learns of one that already leads (FastLeaderElection). */
+function recordCandidate(source: LogSource, { values }: PatternMatch): void {
+  const leader = values.get('leader');
+  if (leader === undefined || source.state !== 'looking') return;
+
+  if (values.get('from') === source.sid || values.get('state') === 'LEADING') source.candidate = `s${leader}`;
 }
 
 const REPLACED = '';

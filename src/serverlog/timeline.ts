@@ -197,6 +197,11 @@ function mergeSources(
   };
 }
 
+/** Returns a server that only the others' logs mention. */
+export function serverWithoutLog(name: string): LoggedServer {
+  return mergeSources(name, [], 0, false, false);
+}
+
 export function correctClockSkew<T extends Pick<LogQuote, 'atMs'>>(item: T, aheadMs: number): T {
   return aheadMs === 0 ? item : { ...item, atMs: item.atMs - aheadMs };
 }

@@ -469,7 +469,7 @@ describe('a recording of six incidents', () => {
   test.for([
     ['zk1', 's1 stopped or was killed'],
     ['zk2', 's1 and s3 were down'],
-    ['zk3', 's2 stopped or was killed, and s1 was already down'],
+    ['zk3', 'The leader, s2, stopped or was killed, and s1 was already down'],
   ] as const)(
     "puts a lasting problem first in %s's log alone, and claims nothing about the ensemble",
     ([name, worst]) => {

@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '../../base/english.ts';
 import type { LoggedFact } from '../facts.ts';
+import { fillTemplate } from '../rules/match.ts';
 import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
 import {
@@ -16,7 +17,7 @@ import {
 import { CLOSING_MS } from './departures.ts';
 import { logsInfo, type Fault } from './episodes.ts';
 import { inTimeOrder, toQuote, type Evidence, type Finding } from './finding.ts';
-import { downEvidence, ELECTION_START_MS, EXIT_MS } from './stops.ts';
+import { downEvidence, ELECTION_START_MS, EXIT_MS, findFatalError } from './stops.ts';
 
 /**
  * What the logs show about a server that's out:
@@ -38,6 +39,8 @@ export interface Dropout {
   readonly hasTimedOut: boolean;
   /** When a frozen server ran again. */
   readonly resumedMs?: number;
+  /** Set if the evidence includes the error that took it out. */
+  readonly isExplained?: boolean;
   readonly evidence: readonly Evidence[];
 }
 
@@ -61,9 +64,27 @@ export const LOSS_REPORT_RULE_IDS = ['leader-silent', 'leader-closed', 'leader-r
 
 /** Returns the server's peers that the logs show to be out at this time. */
 export function listDropouts(server: LoggedServer, atMs: number, logs: DiagnosedLogs): Dropout[] {
-  return logs.timeline.members.flatMap((name) =>
-    name === server.name ? [] : (findDropout(name, server, atMs, logs) ?? []),
-  );
+  return logs.timeline.members
+    .flatMap((name) => (name === server.name ? [] : (findDropout(name, server, atMs, logs) ?? [])))
+    .map((dropout) => withFatalError(dropout, atMs, logs.faults));
+}
+
+function withFatalError(dropout: Dropout, atMs: number, faults: readonly Fault[]): Dropout {
+  const { name, missedMs, evidence } = dropout;
+  const error = findFatalError(name, missedMs ?? atMs, faults);
+  if (error === undefined) return dropout;
+
+  const text = `${fillTemplate(error.match.rule.title, error.match.groups, name)}.`;
+  return { ...dropout, isExplained: true, evidence: [{ server: name, text, quotes: [error.quote] }, ...evidence] };
+}
+
+/** Returns the step to take about these servers. It asks why only of those whose logs don't say. */
+export function adviseOnDropouts(dropouts: readonly Dropout[]): string {
+  const unexplained = dropouts.filter(({ isExplained }) => isExplained !== true);
+  if (unexplained.length === 0) return 'Alert on each server that leaves the quorum.';
+
+  const subject = `${joinWithAnd(unexplained.map(({ name }) => name))} ${unexplained.length === 1 ? 'was' : 'were'}`;
+  return `Find out why ${subject} ${describeState(unexplained)}, and alert on each server that leaves the quorum.`;
 }
 
 /** Whether the server was missed so long before this time that its fault was a separate one. */
@@ -254,7 +275,7 @@ export function withEarlierDropouts(
     title: `${cause.title}, and ${names} ${were} already ${state}`,
     summary: `${cause.summary} ${joinWithAnd(histories)}, so the ensemble had too few servers to spare.`.trimStart(),
     evidence: inTimeOrder([...own, ...earlier.flatMap(({ evidence }) => evidence)]),
-    steps: [...cause.steps, `Find out why ${names} ${were} ${state}, and alert on each server that leaves the quorum.`],
+    steps: [...cause.steps, adviseOnDropouts(earlier)],
   };
 }
 

@@ -5,6 +5,7 @@ import { joinBursts, type RuleMatches } from '../rule-matches.ts';
 import type { RuleMatch } from '../rules/match.ts';
 import { isStandalone, type TimeSpan, type Writable } from '../source.ts';
 import { between, correctClockSkew, lastIndexAtOrBefore, periodAt, type LoggedServer } from '../timeline.ts';
+import { rejoinTimes } from './quorum-times.ts';
 
 /** A burst of entries of one server or client that match one rule. The times are corrected for clock skew. */
 export interface Fault extends Readonly<RuleMatches> {
@@ -13,6 +14,8 @@ export interface Fault extends Readonly<RuleMatches> {
   readonly session: string | null;
   /** The quoted stall, together with those that directly precede and follow it; null if the entry isn't about a stall. */
   readonly stall: TimeSpan | null;
+  /** Whether a server that has just started is calling its peers, before a first quorum that the logs show. */
+  readonly isStartupRetry: boolean;
   /**
    * The times at which it worked, in order. If the entries are about a peer, the times at which it had contact with
    * that peer.
@@ -36,17 +39,20 @@ const CATCH_UP_MS = 250;
 /** A leader closes a follower's socket within this time of giving up on it. */
 const DISMISSAL_MS = 100;
 const SIGNS_OF_WORK: readonly LoggedFactKind[] = ['established', 'syncs', 'follows', 'serves', 'opens'];
+const ELECTION_WAIT_IDS = ['election-stuck', 'election-stalled'];
 const SESSION = /session ?(?:id)?[ =]*(0x[1-9a-f][\da-f]*)/i;
 
 /** Returns one list of episodes for each source, rule, and peer. */
 export function findEpisodes(servers: readonly LoggedServer[]): Episode[][] {
   const recoveries = recoveryTimes(servers);
+  const firstQuorumMs = Math.min(...servers.map((server) => rejoinTimes(server)[0] ?? Infinity));
   return servers.flatMap((server) => {
     const matches = server.sources.flatMap((source) => [...source.sightings.values()]);
     const history = {
       times: recoveries,
       stalls: addUpStalls(matches, server),
       partings: partingTimes(matches, server),
+      startupEndMs: firstQuorumMs < Infinity && beginsWithStart(server) ? firstQuorumMs + RETRY_MS : -Infinity,
     };
 
     const sightings = matches.map((bursts) => listEpisodes(bursts, server, history));
@@ -85,6 +91,13 @@ interface History {
   readonly times: ReadonlyMap<string, number[]>;
   readonly stalls: ReadonlyMap<RuleMatches, TimeSpan>;
   readonly partings: readonly number[];
+  /** When its calls from before the first quorum have all failed; -Infinity if the logs don't show that time. */
+  readonly startupEndMs: number;
+}
+
+/** A log that begins in the middle of an election may follow a lost quorum. */
+function beginsWithStart({ absences: [absence], periods: [period] }: LoggedServer): boolean {
+  return absence !== undefined && period !== undefined && absence.toMs <= period.fromMs;
 }
 
 /** Maps each stall to the run of consecutive stalls that it's part of. */
@@ -125,7 +138,7 @@ function partingTimes(matches: readonly RuleMatches[][], server: LoggedServer): 
 function listEpisodes(
   uncorrected: readonly RuleMatches[],
   server: LoggedServer,
-  { times, stalls, partings }: History,
+  { times, stalls, partings, startupEndMs }: History,
 ): Episode[] {
   const [first] = uncorrected;
   if (first === undefined) return [];
@@ -136,6 +149,7 @@ function listEpisodes(
   // A server can recover without its peer. That ends an episode too, but only contact with the peer shows that the
   // problem is over.
   const peer = rule.canPass === true ? groups['sid'] : undefined;
+  const isCall = peer !== undefined || ELECTION_WAIT_IDS.includes(rule.id);
   const timesOf = (key: string): readonly number[] => {
     const logged = times.get(key) ?? [];
     return rule.canPass === true && partings.length > 0 ? [...logged, ...partings].sort((a, b) => a - b) : logged;
@@ -162,6 +176,7 @@ function listEpisodes(
     lastMs: burst.lastMs - aheadMs,
     session: SESSION.exec(burst.quote.message)?.[1] ?? null,
     stall: stalls.get(burst) ?? null,
+    isStartupRetry: isCall && burst.lastMs - aheadMs <= startupEndMs,
     server,
     recoveries,
   }));

@@ -20,7 +20,7 @@ const HARMLESS_STALL_MS_MAX = DEFAULT_TIMEOUT_MS;
 /** Whether the entries themselves show a refused caller, a failed request, or a server that stopped working. */
 export function showsHarm(fault: Fault): boolean {
   const { rule, groups, reach } = fault.match;
-  if (rule.weight === 'harmless' || rule.isHarm?.(groups) === false) return false;
+  if (rule.weight === 'harmless' || rule.isHarm?.(groups) === false || fault.isStartupRetry) return false;
   if (rule.weight === 'fatal' || rule.losesData === true || fault.server.role === 'client') return true;
   if (reach === 'request' || reach === 'connection') return true;
   if (rule.weight === 'symptom' || rule.isStall === true) return false;

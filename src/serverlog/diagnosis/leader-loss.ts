@@ -9,10 +9,12 @@ import {
   formatLogSecond,
   lastIndexAtOrBefore,
   periodAt,
+  serverWithoutLog,
   type LoggedServer,
   type LogTimeline,
 } from '../timeline.ts';
 import {
+  adviseOnDropouts,
   costsQuorum,
   describeState,
   isEarlier,
@@ -34,7 +36,7 @@ import {
   type Evidence,
   type Finding,
 } from './finding.ts';
-import { downEvidence, ELECTION_START_MS } from './stops.ts';
+import { downEvidence, ELECTION_START_MS, findFatalError } from './stops.ts';
 
 interface LeaderLoss {
   readonly leader: LoggedServer;
@@ -96,13 +98,18 @@ export function findLeaderLosses(logs: DiagnosedLogs): DiagnosedLoss[] {
   );
   for (const { event, i } of starts) {
     if (event.atMs < untilMs) continue;
-    const leader = leaderAt(servers, event) ?? onlyPossibleLeader(timeline, events, event.atMs);
     const witness = servers.find(({ name }) => name === event.server);
-    if (leader === undefined || witness === undefined) continue;
+    if (witness === undefined) continue;
+
+    const leader =
+      leaderWithoutLog(servers, witness, event) ??
+      leaderAt(servers, event) ??
+      onlyPossibleLeader(timeline, events, event.atMs);
+    if (leader === undefined) continue;
 
     const loss = describeLoss(leader, event.atMs, events.slice(i, i + EVENTS_AFTER), logs);
     const finding =
-      stoppedLeaderFinding(loss, timeline) ??
+      stoppedLeaderFinding(loss, logs) ??
       pausedLeaderFinding(loss, timeline) ??
       silentLeaderFinding(loss, timeline) ??
       partitionedLeaderFinding(loss, timeline);
@@ -186,7 +193,7 @@ function withDropoutsAlongside(finding: Finding, leader: LoggedServer, down: rea
     title: `${finding.title}, and ${subject} ${state} too`,
     summary: `Without ${joinWithAnd([leader.name, ...names])}, there was no quorum. ${finding.summary}`,
     evidence: inTimeOrder([...finding.evidence, ...down.flatMap(({ evidence }) => evidence)]),
-    steps: [...finding.steps, `Find out why ${subject} ${state}, and alert on each server that leaves the quorum.`],
+    steps: [...finding.steps, adviseOnDropouts(down)],
   };
 }
 
@@ -199,6 +206,20 @@ function hasLostQuorum({ reports, dropouts }: LeaderLoss, timeline: LogTimeline)
 function isAboutServers({ match, pattern }: LogEvent): boolean {
   if (match !== null) return match.reach === 'server' || match.rule.id === 'session-timed-out';
   return pattern !== null && pattern.isRoutine !== true && pattern.isClient !== true;
+}
+
+/**
+ * The leader that the witness had elected, if its log is missing. Only a closed connection counts, because after a
+ * timeout, a port that refuses connections may be a firewall's.
+ */
+function leaderWithoutLog(
+  servers: readonly LoggedServer[],
+  witness: LoggedServer,
+  { match, atMs }: LogEvent,
+): LoggedServer | undefined {
+  const name = periodAt(witness, atMs - 1)?.leader;
+  if (name === undefined || match?.rule.id === 'leader-silent') return undefined;
+  return servers.some((each) => each.name === name) ? undefined : serverWithoutLog(name);
 }
 
 /** The server that most recently became the leader, among those that were still leading shortly before the report. */
@@ -263,7 +284,7 @@ function commonFindingFields(loss: LeaderLoss, summary: string) {
   } as const;
 }
 
-function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
+function stoppedLeaderFinding(loss: LeaderLoss, { timeline, faults }: DiagnosedLogs): Finding | null {
   const { leader, atMs, reports } = loss;
   const { name } = leader;
   const down = downEvidence(name, atMs, timeline);
@@ -273,6 +294,7 @@ function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding 
     reports[0]?.match?.rule.id === 'leader-silent'
       ? 'that the leader stopped responding'
       : 'that the connection to the leader closed';
+  const isExplained = findFatalError(name, atMs, faults) !== undefined;
 
   return {
     ...commonFindingFields(loss, `${name}'s process ended, and the followers lost their connections.`),
@@ -280,7 +302,7 @@ function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding 
     id: 'leader-stopped',
     title: `The leader, ${name}, stopped or was killed`,
     evidence: inTimeOrder([reportEvidence(loss, what), ...down, ...takeoverEvidence(loss)]),
-    steps: [stopAdvice(name, `at ${formatLogSecond(atMs, timeline)}`)],
+    steps: isExplained ? [] : [stopAdvice(name, `at ${formatLogSecond(atMs, timeline)}`)],
     scenario: 'failures/leader-crash',
   };
 }

@@ -4,6 +4,7 @@ import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { syncLimitMs } from '../states.ts';
 import { between, formatLogSecond, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import {
+  adviseOnDropouts,
   costsQuorum,
   describeDismissed,
   isEarlier,
@@ -155,6 +156,7 @@ function explainLastDropouts(
       : { title: `${what}, so ${server.name} lost its quorum`, summary: why };
 
   if (areAll('stopped')) {
+    const unexplained = dropouts.filter(({ isExplained }) => isExplained !== true).map(({ name }) => name);
     return {
       id: 'majority-stopped',
       weight: 'likely',
@@ -162,7 +164,9 @@ function explainLastDropouts(
         `${names} ${isOne ? 'stopped or was killed' : 'were down'}`,
         'An ensemble serves clients only while a majority of its servers is running.',
       ),
-      steps: [stopAdvice(names, `up to ${when}`)],
+      steps: [
+        unexplained.length === 0 ? adviseOnDropouts(dropouts) : stopAdvice(joinWithAnd(unexplained), `up to ${when}`),
+      ],
       scenario: 'failures/follower-crash',
       explains: ['peer-refuses', 'follower-lost', 'election-link-lost', 'server-stopped', 'follower-gone'],
     };

@@ -1,19 +1,19 @@
 /** Measures the outages in the logs: what was out, from when, and for how long. It doesn't ask why. */
 
 import type { LoggedFact } from '../facts.ts';
-import type { LoggedFactKind } from '../log-patterns.ts';
 import type { RuleMatch } from '../rules/match.ts';
 import type { TimeSpan } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
-import { between, firstAfter, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { between, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import { findLeaderTerms } from '../two-leaders.ts';
 import { keepsServerDown, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN, findDepartures, isSeenAfter } from './departures.ts';
 import { limitSettings, type DiagnosedLogs } from './dropouts.ts';
-import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
+import { logsInfo, recoveryMs, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
 import { findLeaderLosses, type DiagnosedLoss, type Onset } from './leader-loss.ts';
 import { findLostMajority, isTimeout, refusedUntilMs, timeoutsAround, type LostMajority } from './majority.ts';
+import { factsOf, factTimes, nextTime, rejoinTimes } from './quorum-times.ts';
 import { ELECTION_START_MS, EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
 
 export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
@@ -84,11 +84,15 @@ export function findOutages(logs: DiagnosedLogs): Sign[] {
     departure: finding,
   }));
 
-  const oldLeaders = losses.map(({ leader, atMs, finding }): Sign => {
+  const oldLeaders = losses.flatMap(({ leader, atMs, finding }): Sign | [] => {
     const isGone =
       finding.id === 'leader-stopped' &&
       endMs - atMs >= ABSENCE_MS_MIN &&
       !isSeenAfter(leader.name, atMs + EXIT_MS, servers);
+
+    // Only its own log would show when it rejoined.
+    if (!isGone && leader.sources.length === 0) return [];
+
     return {
       kind: 'server',
       server: leader.name,
@@ -96,7 +100,9 @@ export function findOutages(logs: DiagnosedLogs): Sign[] {
     };
   });
 
-  const restarts = findRestarts(timeline).flatMap((restart) => restartSigns(restart, servers, gaps, faults, rejoins));
+  const restarts = findRestarts(timeline, faults).flatMap((restart) =>
+    restartSigns(restart, servers, gaps, faults, rejoins),
+  );
   const arrivals = new Map(servers.map((server) => [server, factsOf(server, ['follower'])]));
   const reported = faults.flatMap((fault) =>
     fault.match.rule.ends === 'following' ? [partingSign(fault, servers, rejoins, arrivals)] : faultSigns(fault, endMs),
@@ -120,32 +126,6 @@ function quorumSize({ members }: LogTimeline): number {
 
 function hasQuorumOfLogs(timeline: LogTimeline): boolean {
   return timeline.servers.filter(({ periods }) => periods.length > 0).length >= quorumSize(timeline);
-}
-
-function factsOf({ facts }: LoggedServer, kinds: readonly LoggedFactKind[]): LoggedFact[] {
-  return facts.filter(({ shows }) => kinds.includes(shows));
-}
-
-function factTimes(server: LoggedServer, kinds: readonly LoggedFactKind[]): number[] {
-  return factsOf(server, kinds).map(({ atMs }) => atMs);
-}
-
-/**
- * When the server joined a quorum. Old releases don't log that, but no server works or keeps a role for long without
- * one.
- */
-function rejoinTimes(server: LoggedServer): number[] {
-  const logged = factTimes(server, ['established', 'syncs']);
-  const worked = factTimes(server, ['follows', 'serves']);
-  const implied = server.periods.filter(({ state, fromMs, toMs }) => {
-    const hadQuorum = toMs - fromMs >= TRANSIENT_MS_MAX || nextTime(worked, fromMs) <= toMs;
-    return state !== 'looking' && hadQuorum && nextTime(logged, fromMs - 1) > toMs;
-  });
-  return [...logged, ...implied.map(({ fromMs }) => fromMs)].sort((a, b) => a - b);
-}
-
-function nextTime(times: readonly number[] | undefined, afterMs: number): number {
-  return firstAfter(times ?? [], (time) => time, afterMs) ?? Infinity;
 }
 
 /** `openUntilMs` is the last time at which the logs show that it lasted, or null if they don't show that. */
@@ -220,15 +200,21 @@ function leaderGaps(logs: DiagnosedLogs, losses: readonly DiagnosedLoss[], rejoi
 
     // If the election ends at once, the servers that were down weren't a majority, and the logs just don't mention the
     // rest.
-    const majority = timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(server, atMs, logs) : null;
+    const lasts = gap.end === 'open' || gap.toMs - atMs > ELECTION_START_MS;
+    const majority = timedOut || lasts ? findLostMajority(server, atMs, logs) : null;
     return majority === null ? [] : [{ ...gap, began, majority }];
   };
 
   const elections = [...starts].flatMap(([server, times]) => times.flatMap((atMs) => electionGaps(server, atMs)));
 
   const lost = losses.map((loss): Sign => {
-    const { atMs, witness, sinceMs, began, finding } = loss;
-    return { ...gapAt(atMs, witness), fromMs: sinceMs, began, resumesMs: finding.silence?.toMs, loss };
+    const { leader, atMs, witness, sinceMs, began, finding } = loss;
+    const gap = gapAt(atMs, witness);
+
+    // One follower's log misses the worst of the ensemble's trouble, so a quick failover mustn't outrank its own outages.
+    const isQuick = gap.end === 'recovered' && gap.toMs - atMs < ELECTION_START_MS;
+    const kind = isQuick && !isWholeEnsemble && leader.sources.length === 0 ? 'server' : 'leader';
+    return { ...gap, kind, fromMs: sinceMs, began, resumesMs: finding.silence?.toMs, loss };
   });
 
   return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
@@ -313,6 +299,7 @@ function faultSigns(fault: Fault, endMs: number): Sign[] {
   if (rule.ends === 'session') return [{ kind: 'session', server: server.subject, ...instant, fault }];
   if (rule.weight === 'symptom' || rule.weight === 'harmless' || !takesServerOut(fault)) return [];
 
+  if (fault.isStartupRetry) return [];
   if (rule.followsWait === true) return [{ kind: 'server', server: server.subject, ...instant, fault }];
 
   // A refusal at startup is kept only because the same problem came back soon afterward.

@@ -15,8 +15,9 @@ import {
   type LogTimeline,
 } from '../timeline.ts';
 import { findLeaderTerms } from '../two-leaders.ts';
+import { takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN, CLOSING_MS } from './departures.ts';
-import { logsInfo, TRANSIENT_MS_MAX } from './episodes.ts';
+import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import { roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
 
 /** The time from a process's last entry until the next one starts. */
@@ -35,14 +36,24 @@ export const ELECTION_START_MS = 3000;
 export const EXIT_MS = 100;
 
 /** Returns the restarts of leaders, and those that may have kept a follower away for a while. */
-export function findRestarts(timeline: LogTimeline): DiagnosedRestart[] {
+export function findRestarts(timeline: LogTimeline, faults: readonly Fault[]): DiagnosedRestart[] {
   return timeline.servers
     .flatMap((server) => listRestarts(server, timeline))
     .filter(({ wasLeader, fromMs, toMs }) => wasLeader || toMs - fromMs >= ABSENCE_MS_MIN)
-    .flatMap((restart) => diagnoseRestart(restart, timeline) ?? []);
+    .flatMap((restart) => diagnoseRestart(restart, timeline, faults) ?? []);
 }
 
-function diagnoseRestart(restart: Restart, timeline: LogTimeline): DiagnosedRestart | null {
+/**
+ * Returns the error in the server's own log that took it out at about this time. `faults` are in the order of their
+ * quotes.
+ */
+export function findFatalError(name: string, outMs: number, faults: readonly Fault[]): Fault | undefined {
+  const near = between(faults, ({ quote }) => quote.atMs, outMs - TRANSIENT_MS_MAX, outMs + EXIT_MS);
+  const errors = near.filter(({ server, match }) => server.name === name && match.rule.weight === 'fatal');
+  return errors.find((error) => takesServerOut(error) && recoveryMs(error) > outMs);
+}
+
+function diagnoseRestart(restart: Restart, timeline: LogTimeline, faults: readonly Fault[]): DiagnosedRestart | null {
   const evidence = restartEvidence(restart.server.name, restart, timeline.events);
   if (evidence.length === 0) return null;
 
@@ -54,7 +65,7 @@ function diagnoseRestart(restart: Restart, timeline: LogTimeline): DiagnosedRest
     title: `${wasLeader ? `The leader, ${server.name},` : server.name} stopped or was killed`,
     summary: `Its process ended sometime ${when}, and a new one started.`,
     evidence,
-    steps: [stopAdvice(server.name, when)],
+    steps: findFatalError(server.name, fromMs, faults) === undefined ? [stopAdvice(server.name, when)] : [],
     scenario: wasLeader ? 'failures/leader-crash' : 'failures/follower-crash',
     bug: null,
     count: 1,

@@ -169,8 +169,8 @@ export const REQUEST_RULES: readonly LogRule[] = [
     id: 'client-closed',
     weight: 'harmless',
     when: /Unable to read additional data from client|caught end of stream exception/,
-    title: '{who} sees a client close its connection without closing a session',
-    why: "This happens with health checks and when a client exits. If it wasn't intended, the client's log says why.",
+    title: '{who} sees a client close its connection',
+    why: "This happens with health checks, and when a client closes its session or exits. If it wasn't intended, the client's log says why.",
   },
   {
     id: 'client-reset',
