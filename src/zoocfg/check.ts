@@ -10,6 +10,7 @@ import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { decodeLeniently } from '../scenario/share/decode-text.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
+import { chooseRelease, hasReconfig, ignoresKey } from './judged-release.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
 import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
@@ -20,6 +21,8 @@ export interface ConfigCheck {
   readonly outcome: 'starts' | 'partial' | 'refused' | 'unchecked' | 'skipped' | 'summary';
   /** The outcome in words, with its reason. */
   readonly verdict: string;
+  /** The release that the verdict is about. Omitted if no server was judged. */
+  readonly release?: string;
   readonly warnings: readonly string[];
 }
 
@@ -46,7 +49,12 @@ const WRONG_KINDS: Readonly<Partial<Record<ConfigFileKind, string>>> = {
   yaml: `This is YAML, but not a Compose file. If it holds Helm values, the chart decides what they mean. ${POD_ADVICE}`,
 };
 
-/** Without a preset, the checks that all releases share apply. */
+/** Returns the verdict, followed by the release that it's about. */
+export function describeVerdict({ verdict, release }: ConfigCheck): string {
+  return release === undefined ? verdict : `${verdict} [judged as ${release}]`;
+}
+
+/** Without a preset, an image's tag names the release. Otherwise it's the newest. */
 export function checkConfigFile(file: ConfigFile, preset: string | null): ConfigCheck[] {
   const { name } = file;
   // A zoo.cfg in UTF-16 is still a zoo.cfg, although a real server can't read it.
@@ -58,8 +66,11 @@ export function checkConfigFile(file: ConfigFile, preset: string | null): Config
   if (mismatch !== null) return [uncheckedResult(name, mismatch)];
 
   const settings = parseSettings(file.text, name);
-  if (isDynamicFile(name, settings)) return [checkDynamicFile(file, preset)];
-  return [checkZooCfg(file, settings, preset, { release: preset, sid: null }, [])];
+  const release = chooseRelease(preset);
+  const check = isDynamicFile(name, settings)
+    ? checkDynamicFile(file, release)
+    : checkZooCfg(file, settings, { release, sid: null }, []);
+  return [{ ...check, release }];
 }
 
 /** A zoo.cfg that has nothing but servers is still a zoo.cfg, which a server would refuse. */
@@ -73,10 +84,12 @@ function isDynamicFile(name: string, settings: readonly RawSetting[]): boolean {
 /** Stands in for the zoo.cfg that names a dynamic file. */
 const ANY_STATIC_FILE = 'dataDir=data\ninitLimit=10\nsyncLimit=5\nstandaloneEnabled=false\ndynamicConfigFile=members';
 
-function checkDynamicFile({ name, text }: ConfigFile, preset: string | null): ConfigCheck {
+function checkDynamicFile({ name, text }: ConfigFile, release: string): ConfigCheck {
+  if (!hasReconfig(release)) return refusedResult(name, 'dynamic configuration files need 3.5 or later');
+
   // Only the file of a proposed configuration has its version inside.
   const members = name.endsWith('.next') ? text.replace(/^version=.*/m, '') : text;
-  const refusal = findStartupError(ANY_STATIC_FILE, () => members, preset);
+  const refusal = findStartupError(ANY_STATIC_FILE, () => members, release);
   if (refusal !== null) return refusedResult(name, formatStartupError(refusal));
 
   const verdict =
@@ -105,18 +118,18 @@ const ANY_MEMBERS = 'server.1=localhost:2888:3888';
 function checkZooCfg(
   { name, text, readFile, hasDirectory }: ConfigFile,
   settings: readonly RawSetting[],
-  preset: string | null,
   target: ZooCfgTarget,
   alsoUnchecked: readonly string[],
 ): ConfigCheck {
-  const values = new Map(settings.map(({ key, value }) => [key, value]));
+  const read = settings.filter(({ key }) => !ignoresKey(target.release, key));
+  const values = new Map(read.map(({ key, value }) => [key, value]));
   const dynamic = values.get('dynamicConfigFile');
   const lacksMembers =
     dynamic !== undefined && (readFile(dynamic) ?? readFile(dynamic.replace(/^.*[\\/]/, ''))) === null;
 
   // If even its directory is missing, the path is meant for another machine.
   const isElsewhere = lacksMembers && hasDirectory?.(dynamic.replace(/[^\\/]*$/, '')) !== true;
-  const refusal = findStartupError(text, isElsewhere ? () => ANY_MEMBERS : readFile, preset);
+  const refusal = findStartupError(text, isElsewhere ? () => ANY_MEMBERS : readFile, target.release);
   const unknownKeys = unknownSettingWarnings(settings);
   if (refusal !== null) {
     const advice =
@@ -270,15 +283,10 @@ function checkService(
       : []),
   ];
 
+  const judged = chooseRelease(preset ?? release);
   const result =
     refusal === undefined
-      ? checkZooCfg(
-          { name, text, readFile: () => null },
-          settings,
-          preset,
-          { release: preset ?? release, sid, hasOwnNetwork },
-          unchecked,
-        )
+      ? checkZooCfg({ name, text, readFile: () => null }, settings, { release: judged, sid, hasOwnNetwork }, unchecked)
       : refusedResult(name, refusal);
 
   const isFirstOfRelease = preset === null && release !== null && earlier.every((other) => other.release !== release);
@@ -289,7 +297,11 @@ function checkService(
     ...findConflicts(service, earlier),
   ];
 
-  return { ...result, warnings: [...result.warnings, ...notes.map((each) => `${name}: warning: ${each}`)] };
+  return {
+    ...result,
+    release: judged,
+    warnings: [...result.warnings, ...notes.map((each) => `${name}: warning: ${each}`)],
+  };
 }
 
 function membersOf({ start }: ComposeService): RegExpExecArray[] {

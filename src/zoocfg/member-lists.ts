@@ -109,7 +109,10 @@ function readMembersOfFile({ text, readFile }: ConfigFile): MembersText {
     const properties = loadProperties(text);
     const dynamic = properties.findLast(({ key }) => key === 'dynamicConfigFile')?.value.trim();
     const listed = dynamic === undefined ? properties : dynamicProperties(dynamic, readFile);
-    return readMembers(listed, { standaloneEnabled: false, mayHaveOthers: true });
+
+    // Only 3.4 accepts a blank at the end of a line.
+    const lines = listed.map(({ key, value }) => ({ key, value: value.trim() }));
+    return readMembers(lines, { standaloneEnabled: false, mayHaveOthers: true });
   } catch (error) {
     if (error instanceof ConfigError) return { servers: [], groups: [] };
     throw error;

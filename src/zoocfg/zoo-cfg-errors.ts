@@ -4,7 +4,7 @@
  */
 
 import { compareText } from '../base/text.ts';
-import { modeledRelease } from '../mutations/releases.ts';
+import { isInReleases } from '../mutations/releases.ts';
 import {
   ConfigError,
   illegalArgument,
@@ -17,6 +17,8 @@ import { isVoter } from '../zookeeper/server/config/config-text.ts';
 import { loadProperties, type Property } from '../zookeeper/server/config/java-properties.ts';
 import { readMembers, type MembersText } from '../zookeeper/server/config/members-text.ts';
 import type { ServerLine } from '../zookeeper/server/config/server-line.ts';
+import { chooseRelease, hasReconfig, ignoresKey } from './judged-release.ts';
+import { countStaticVoters } from './static-members.ts';
 
 type Check = (value: string, key: string) => void;
 
@@ -73,9 +75,23 @@ const checkTimeInterval: Check = (value) => {
   parseInt32(number);
 };
 
-function checkOf(key: string, preset: string | null): Check | undefined {
-  const takesUnits = preset !== null && ['master', 'fixed'].includes(modeledRelease(preset));
-  return key === PURGE_INTERVAL && takesUnits ? checkTimeInterval : CHECKS.get(key);
+/** Before 3.7, only these two switches have to be true or false. For the others, any other value means false. */
+const EARLY_SWITCH_NAMES: ReadonlyMap<string, string> = new Map([
+  ['standaloneEnabled', 'standalone mode'],
+  ['reconfigEnabled', 'reconfigEnabled flag'],
+]);
+
+const checkEarlyBoolean: Check = (value, key) => {
+  const name = EARLY_SWITCH_NAMES.get(key);
+  if (name !== undefined) checkBoolean(value, name);
+};
+
+function checkOf(key: string, release: string): Check | undefined {
+  const check = CHECKS.get(key);
+  if (key === PURGE_INTERVAL && isInReleases('master', release)) return checkTimeInterval;
+  if (check === checkElectionAlg && !isInReleases('3.6.0-master', release)) return checkInt32;
+  if (check === checkBoolean && !isInReleases('3.7.0-master', release)) return checkEarlyBoolean;
+  return check;
 }
 
 type Values = ReadonlyMap<string, string>;
@@ -94,18 +110,24 @@ export function formatStartupError({ reason, hint }: StartupError): string {
 
 /**
  * Returns the reason why a real server of release `preset` would not start; null if it would. A `preset` of null stands
- * for any release. `text` has one character per byte, as in Java.
+ * for the newest. `text` has one character per byte, as in Java.
  */
 export function findStartupError(
   text: string,
   readFile: (name: string) => string | null,
   preset: string | null = null,
 ): StartupError | null {
+  const release = chooseRelease(preset);
   try {
-    const properties = loadProperties(text);
+    const properties = loadProperties(text).filter(({ key }) => !ignoresKey(release, trimmed(key)));
     const values = new Map(properties.map(({ key, value }) => [trimmed(key), trimmed(value)]));
-    checkValues(values, preset);
-    checkStatic(values);
+    checkValues(values, release);
+    checkStatic(values, release);
+    if (!hasReconfig(release)) {
+      if (countStaticVoters(values) > 1) checkLimits(values);
+      return null;
+    }
+
     const standaloneEnabled = values.get('standaloneEnabled')?.toLowerCase() !== 'false';
     const dynamic = values.get('dynamicConfigFile');
     const members = readMembers(dynamic === undefined ? properties : dynamicProperties(dynamic, readFile), {
@@ -117,15 +139,18 @@ export function findStartupError(
     if (!standaloneEnabled || members.servers.filter(isVoter).length > 1) checkLimits(values);
     return null;
   } catch (error) {
-    if (error instanceof ConfigError) return { reason: error.message, hint: hintOf(error) };
+    if (error instanceof ConfigError) return { reason: error.message, hint: hintOf(error, release) };
     throw error;
   }
 }
 
-function hintOf({ message, at }: ConfigError): string {
+function hintOf({ message, at }: ConfigError, release: string): string {
   if (at === null) return '';
   const { key, value } = at;
   if (/\sserver\.\d+=/.test(value)) return `several servers stand on the line of ${key}`;
+  if (key.startsWith('server.') && value.includes(';') && !hasReconfig(release)) {
+    return `${key}: a client port after ";" needs 3.5 or later, so set clientPort instead`;
+  }
   if (trimmed(value) !== value) return `a blank ends the line of ${key}`;
 
   if (key === PURGE_INTERVAL && /^\d+(ms|[smhd])$/i.test(trimmed(value))) {
@@ -136,18 +161,19 @@ function hintOf({ message, at }: ConfigError): string {
 }
 
 /** Checks the values in the order of their keys. With several errors, the real server may report any of them. */
-function checkValues(values: Values, preset: string | null): void {
+function checkValues(values: Values, release: string): void {
   for (const [key, value] of [...values].sort(([a], [b]) => compareText(a, b))) {
-    readLine(key, value, () => checkOf(key, preset)?.(value, key));
+    readLine(key, value, () => checkOf(key, release)?.(value, key));
     if (values.has('dynamicConfigFile') && /^(server\.|group|weight)/.test(key)) {
       throw new ConfigError(`parameter: ${key} must be in a separate dynamic config file`);
     }
   }
 }
 
-function checkStatic(values: Values): void {
+function checkStatic(values: Values, release: string): void {
   checkSasl(values);
   if (!values.has('dataDir')) throw illegalArgument('dataDir is not set');
+  if (!hasReconfig(release) && numberOf(values, 'clientPort', 0) === 0) throw illegalArgument('clientPort is not set');
 
   for (const name of ['clientPort', 'secureClientPort']) {
     const port = numberOf(values, name, 0);
@@ -162,7 +188,10 @@ function checkStatic(values: Values): void {
 
   const min = numberOf(values, 'minSessionTimeout', -1);
   const max = numberOf(values, 'maxSessionTimeout', -1);
-  if ((min === -1 ? tickTime * 2 : min) > (max === -1 ? tickTime * 20 : max)) {
+  const exceedsMax = (min === -1 ? tickTime * 2 : min) > (max === -1 ? tickTime * 20 : max);
+
+  // 3.4 compares them before it fills in the defaults, so it refuses a minimum without a maximum.
+  if (hasReconfig(release) ? exceedsMax : min > max) {
     throw illegalArgument('minSessionTimeout must not be larger than maxSessionTimeout');
   }
 }

@@ -1,9 +1,9 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 
-import { MASTER_LINE } from '../base/master-line.ts';
-import { isInReleases, isRelease, modeledRelease } from '../mutations/releases.ts';
+import { isInReleases } from '../mutations/releases.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
+import { hasReconfig, ignoresKey } from './judged-release.ts';
 
 interface Member {
   readonly key: string;
@@ -16,8 +16,8 @@ interface Member {
 type Values = ReadonlyMap<string, string>;
 
 export interface ZooCfgTarget {
-  /** The release that will read the file; null for any. */
-  readonly release: string | null;
+  /** The release that will read the file. */
+  readonly release: string;
   /** The ID of the server that will read it; null for any. */
   readonly sid: string | null;
   /** Set for a container with a network of its own, whose client port can't clash with another server's. */
@@ -34,7 +34,8 @@ export function findZooCfgWarnings(
 ): string[] {
   const read = (properties: string): [string, string][] =>
     parseProperties(properties).map(({ key, value }) => [key.trim(), value.trim()]);
-  const own = new Map(read(text));
+  const ignored = read(text).flatMap(([key]) => (ignoresKey(release, key) ? key : []));
+  const own = new Map(read(text).filter(([key]) => !ignored.includes(key)));
   const dynamic = own.get('dynamicConfigFile');
   const values = new Map([
     ...own,
@@ -58,6 +59,7 @@ export function findZooCfgWarnings(
     );
 
   return [
+    ...ignored.map((key) => `${key} has no effect in ${release}.`),
     ...(hasClientPort
       ? []
       : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
@@ -87,10 +89,10 @@ export function findWeightsWithoutServer(values: Values): string[] {
  * Finds ports that one process would open twice. If the server's ID is unknown, a clash counts only if it's within one
  * `server.N` line or affects every server.
  */
-function findPortClashes(values: Values, members: readonly Member[], release: string | null): string[] {
+function findPortClashes(values: Values, members: readonly Member[], release: string): string[] {
   const enabled = values.get('admin.enableServer');
-  const isMaster = release !== null && (release === MASTER_LINE || modeledRelease(release) === 'master');
-  const hasAdmin = isMaster ? isTrue(enabled ?? '') : enabled !== 'false' && release?.startsWith('3.4') !== true;
+  const isMaster = isInReleases('master', release);
+  const hasAdmin = isMaster ? isTrue(enabled ?? '') : enabled !== 'false' && hasReconfig(release);
   const clashesOf = (member?: Member): string[] => {
     const ports = [
       ['the client port', member?.client ?? values.get('clientPort')],
@@ -134,12 +136,12 @@ function sharedAddresses(members: readonly Member[]): string[] {
 
 const WILDCARD_BUG_RELEASES = '3.5.0-3.5.7, 3.6.0';
 
-function unreachableHosts(members: readonly Member[], release: string | null, sid: string | null): string[] {
+function unreachableHosts(members: readonly Member[], release: string, sid: string | null): string[] {
   const isLoopback = ({ host }: Member): boolean => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(host);
   const wildcards = members.filter(({ host }) => host === '0.0.0.0');
   const loopback = members.find(isLoopback);
   const isSpread = members.some((member) => !isLoopback(member) && !wildcards.includes(member));
-  const hasBug = release !== null && isRelease(release) && isInReleases(WILDCARD_BUG_RELEASES, release);
+  const hasBug = isInReleases(WILDCARD_BUG_RELEASES, release);
   const foreign = wildcards.find(({ key }) => sid !== null && key !== `server.${sid}`);
   return [
     ...(loopback !== undefined && isSpread

@@ -159,3 +159,53 @@ test("containers at one address share a client port only on their host's network
   expect(saidWith('')).not.toContain('both use');
   expect(saidWith('    network_mode: host\n')).toContain('both use 192.0.2.1:2181');
 });
+
+const RELEASES = ['3.4.6', '3.4.14', '3.5.10', '3.6.4', '3.7.0', '3.9.5', 'master'];
+const ENSEMBLE = 'dataDir=d\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nserver.1=a:2888:3888\nserver.2=b:2888:3888\n';
+
+// From each release's QuorumPeerConfig. The columns are RELEASES, and x marks a refusal.
+test.for([
+  ['', '.......'],
+  ['server.3=c:2888:3888 ', '..xxxxx'],
+  ['server.3=c:2888:3888;2181', 'xx.....'],
+  ['server.3=c:2888:3888:observer;2181', 'xx.....'],
+  ['server.3=c:2888', 'xxxxxxx'],
+  ['server.3=c:2888:70000', 'xxxxxxx'],
+  ['server.3=c:2888\nelectionAlg=0', '..xxxxx'],
+  ['server.2=b:2888:3888:observer', 'xxxxxxx'],
+  ['group.1=1', 'xxxxxxx'],
+  ['electionAlg=1', '...xxxx'],
+  ['clientPort=0', 'xx.....'],
+  ['minSessionTimeout=4000', 'xx.....'],
+  ['maxSessionTimeout=1000', '..xxxxx'],
+  ['syncLimit=0', 'xxxxxxx'],
+  ['syncEnabled=yes', '....xxx'],
+  ['standaloneEnabled=no', '..xxxxx'],
+  ['observerMasterPort=none', '...xxxx'],
+  ['dynamicConfigFile=members', '..xxxxx'],
+  ['quorum.auth.learnerRequireSasl=true', '.xxxxxx'],
+])('the releases that refuse %j are %s', ([lines, refusals]) => {
+  const file = { name: 'zoo.cfg', text: `${ENSEMBLE}${lines}\n`, readFile: () => null };
+  const checks = RELEASES.flatMap((release) => checkConfigFile(file, release));
+
+  expect(checks.map(({ outcome }) => (outcome === 'refused' ? 'x' : '.')).join('')).toBe(refusals);
+  expect(checks.map(({ release }) => release)).toEqual(RELEASES);
+});
+
+test.for([
+  ['3.4.14', null, '3.4.14', 'refused'],
+  ['3.4', null, '3.4.14', 'refused'],
+  ['3.8-jre-17', null, '3.8.6', 'starts'],
+  ['latest', null, '3.9.5', 'starts'],
+  ['3.9', '3.4.14', '3.4.14', 'refused'],
+] as const)('the tag %s with the preset %s is judged as %s', ([tag, preset, release, outcome]) => {
+  const text = composeOf(`zookeeper:${tag}`, { ZOO_SERVERS: 'server.1=a:2888:3888;2181 server.2=b:2888:3888;2181' });
+  expect(checkConfigFile({ name: 'compose.yml', text, readFile: () => null }, preset)).toMatchObject([
+    { release, outcome },
+  ]);
+});
+
+test('a setting that the release lacks gets a warning', () => {
+  const file = { name: 'zoo.cfg', text: `${ENSEMBLE}secureClientPort=2281\n`, readFile: () => null };
+  expect(said(checkConfigFile(file, '3.4.14'))).toMatch(/^starts\n.*secureClientPort has no effect in 3\.4\.14\.$/);
+});

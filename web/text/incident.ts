@@ -86,3 +86,5 @@ export function dateText(atMs: number): string {
   const day = new Date(atMs).toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
   return `${day}, ${new Date(atMs).toISOString().slice(11, 16)}`;
 }
+
+export const judgedAsText = (release: string): string => `Judged as ZooKeeper ${release}`;

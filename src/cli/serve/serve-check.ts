@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
-import { checkConfigFile, type ConfigCheck, type ConfigFile } from '../../zoocfg/check.ts';
+import { checkConfigFile, describeVerdict, type ConfigCheck, type ConfigFile } from '../../zoocfg/check.ts';
 import { withMemberWarnings } from '../../zoocfg/member-lists.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -30,8 +30,9 @@ export function checkConfigFiles(
   );
 
   if (quiet !== true) warnOfAssumedReleases(terminal, named);
-  for (const { name, outcome, verdict } of results) {
-    const line = escapeControlChars(`${name}: ${verdict}`);
+  for (const result of results) {
+    const { name, outcome, verdict } = result;
+    const line = escapeControlChars(`${name}: ${quiet === true ? verdict : describeVerdict(result)}`);
     if (outcome === 'unchecked' || outcome === 'skipped' || outcome === 'summary') terminal.err(`zablab: ${line}\n`);
     else terminal.out(`${line}\n`);
   }

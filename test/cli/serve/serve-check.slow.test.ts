@@ -57,7 +57,7 @@ test('serve --check accepts a purge interval with a unit only for master', async
 test('serve --check warns about unknown keys alongside its result', async () => {
   const at = filesOf({ 'zoo.cfg': `\xef\xbb\xbf${HEAD}${TWO}snapcount=9\nsnapCount=9\n` });
   const { code, out, err } = await zablab(['serve', '--check', at('zoo.cfg')]);
-  expect({ code, out }).toEqual({ code: 0, out: `${at('zoo.cfg')}: starts\n` });
+  expect({ code, out }).toEqual({ code: 0, out: `${at('zoo.cfg')}: starts [judged as 3.9.5]\n` });
   expect(err.split('\n')).toEqual([expect.stringContaining(' tickTime'), expect.stringContaining(' snapcount '), '']);
 });
 
@@ -78,7 +78,7 @@ test.for<[string, string, RegExp, ...string[]]>([
   ['nothing, for 0.0.0.0 in a fixed release', WILDCARD, /^$/, '--preset', '3.5.8'],
 ])('serve --check warns when %s', async ([, text, warning, ...flags]) => {
   const { code, out, err } = await zablab(['serve', '--check', filesOf({ 'zoo.cfg': text })('zoo.cfg'), ...flags]);
-  expect([code, out.endsWith(': starts\n')]).toEqual([0, true]);
+  expect([code, out.includes(': starts [judged as ')]).toEqual([0, true]);
   expect(err).toMatch(warning);
 });
 
@@ -92,7 +92,7 @@ test.for<[string, string, number, RegExp]>([
     'a working ensemble',
     composeOf('zookeeper:3.9', official(1), official(2)),
     0,
-    /^[^\n]*\(k1\): starts\n[^\n]*\(k2\): starts\n[^\n]*k1 and k2 form an ensemble of 2 servers\n[^\n]*skipped app,[^\n]*\n$/,
+    /^[^\n]*\(k1\): starts \[judged as 3\.9\.5\]\n[^\n]*\(k2\): starts .*\n[^\n]*k1 and k2 form an ensemble of 2 servers\n[^\n]*skipped app,[^\n]*\n$/,
   ],
   ['a duplicate ID', composeOf('zookeeper:3.9', official(1), official(1)), 0, /\(k2\): warning: k1 also has the ID 1/],
   ['an unlisted ID', composeOf('zookeeper:3.9', official(1), official(7)), 1, /\(k2\): refused: My id 7/],

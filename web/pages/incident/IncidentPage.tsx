@@ -3,7 +3,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { copyText } from '../../browser/clipboard.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Chip } from '../../browser/ui/Chip.tsx';
-import { INCIDENT_TEXT, moreFilesText, removeFileLabel } from '../../text/incident.ts';
+import { INCIDENT_TEXT, judgedAsText, moreFilesText, removeFileLabel } from '../../text/incident.ts';
 import type { DroppedFile, DroppedFilesResult } from '../../worker/jobs/read-files.ts';
 import { DataDirectoryReport } from './Directories.tsx';
 import { addFiles, openFiles, pickFiles, openSampleLogs, useOpenedFiles } from './opened-files.ts';
@@ -137,7 +137,7 @@ function Results({
     <>
       {incident !== null && <IncidentVerdict incident={incident} />}
       {directories !== null && <DataDirectoryReport report={directories} scenario={scenario} />}
-      {configs.map(({ name, outcome, verdict, warnings }) => (
+      {configs.map(({ name, outcome, verdict, release, warnings }) => (
         <section key={name}>
           <h3>{name}</h3>
           <ul className="incident-card">
@@ -145,6 +145,7 @@ function Results({
               <b>
                 <TextWithCommands text={verdict.charAt(0).toUpperCase() + verdict.slice(1)} />
               </b>
+              {release !== undefined && <span className="muted">{judgedAsText(release)}</span>}
             </li>
             {warnings.map((warning) => (
               <li key={warning}>{warning}</li>
