@@ -15,6 +15,7 @@ import {
   silentLeaderText,
   stepThroughText,
 } from '../../text/incident.ts';
+import { placeLabel, type Stretch } from './label-place.ts';
 import { LogLocationLink, LogTime } from './QuotedLine.tsx';
 
 const VISIBLE_ROWS = { closed: 3, open: 13 };
@@ -76,11 +77,12 @@ export function IncidentTimeline({ incident }: { readonly incident: Incident }):
 /** Approximate widths in pixels, to leave out labels that wouldn't fit. */
 const WIDTH = { character: 6.5, padding: 24, tick: 120, badge: 20 };
 
+const labelWidth = (text: string): number => text.length * WIDTH.character + WIDTH.padding;
+
 interface Ruler {
   readonly xOf: (atMs: number) => number;
   readonly boxOf: (span: TimeSpan) => CSSProperties;
-  /** The text if it fits in the span. */
-  readonly fitted: (text: string, span: TimeSpan) => string;
+  readonly stretchOf: (span: TimeSpan) => Stretch;
 }
 
 function Lanes({ incident, nowMs }: { readonly incident: Incident; readonly nowMs: number | null }): ReactElement {
@@ -91,9 +93,10 @@ function Lanes({ incident, nowMs }: { readonly incident: Incident; readonly nowM
   const ruler: Ruler = {
     xOf: (atMs) => scale(atMs),
     boxOf: ({ fromMs, toMs }) => ({ left: scale(fromMs), width: Math.max(2, scale(toMs) - scale(fromMs) - 1) }),
-    fitted: (text, { fromMs, toMs }) =>
-      text.length * WIDTH.character + WIDTH.padding < scale(toMs) - scale(fromMs) ? text : '',
+    stretchOf: ({ fromMs, toMs }) => ({ from: scale(fromMs), to: scale(toMs) }),
   };
+  const fitted = (text: string, span: TimeSpan): string =>
+    placeLabel(labelWidth(text), ruler.stretchOf(span), []) === null ? '' : text;
 
   const ticks = scale.ticks(Math.max(1, Math.floor(width / WIDTH.tick))).filter((tick) => scale(tick) < width - 60);
   const tickText = (tick: Date): string =>
@@ -116,7 +119,7 @@ function Lanes({ incident, nowMs }: { readonly incident: Incident; readonly nowM
         ))}
         {twoLeaders !== null && (
           <span className="incident-overlap" style={ruler.boxOf(twoLeaders)} title={twoLeadersText(twoLeaders)}>
-            <b>{ruler.fitted(twoLeadersText(twoLeaders), twoLeaders)}</b>
+            <b>{fitted(twoLeadersText(twoLeaders), twoLeaders)}</b>
           </span>
         )}
         {lanes.map((lane) => (
@@ -146,35 +149,25 @@ function Lane({
       marks.push({ step: i + 1, x: Math.max(ruler.xOf(quotes[0].atMs), (marks.at(-1)?.x ?? -Infinity) + WIDTH.badge) });
     }
   }
+
+  const badges = marks.map(({ x }) => ({ from: x - WIDTH.badge / 2, to: x + WIDTH.badge / 2 }));
+  const covers = silence === null ? badges : [...badges, ruler.stretchOf(silence)];
   return (
     <div className="incident-lane">
       <span className="hidden">{laneText(lane)}</span>
       <div aria-hidden="true">
         {lane.bars.map((bar) => (
-          <span
+          <Bar
             key={`${bar.fromMs} ${bar.state}`}
-            className="incident-span"
-            data-state={bar.state}
-            style={ruler.boxOf(bar)}
-            title={roleBarText(bar)}
-          >
-            {ruler.fitted(
-              roleBarText(bar),
-              silence !== null && silence.fromMs >= bar.fromMs && silence.fromMs < bar.toMs
-                ? { ...bar, toMs: silence.fromMs }
-                : bar,
-            )}
-          </span>
+            state={bar.state}
+            text={roleBarText(bar)}
+            span={bar}
+            covers={covers}
+            ruler={ruler}
+          />
         ))}
         {silence !== null && (
-          <span
-            className="incident-span"
-            data-state="silent"
-            style={ruler.boxOf(silence)}
-            title={silentLeaderText(silence)}
-          >
-            <b>{ruler.fitted(silentLeaderText(silence), silence)}</b>
-          </span>
+          <Bar state="silent" text={silentLeaderText(silence)} span={silence} covers={badges} ruler={ruler} />
         )}
         {marks.map(({ step, x }) => (
           <span key={step} className="incident-mark" style={{ left: x }}>
@@ -183,5 +176,24 @@ function Lane({
         ))}
       </div>
     </div>
+  );
+}
+
+interface BarProps {
+  readonly state: IncidentLane['bars'][number]['state'] | 'silent';
+  readonly text: string;
+  readonly span: TimeSpan;
+  /** What's drawn on top of the bar. */
+  readonly covers: readonly Stretch[];
+  readonly ruler: Ruler;
+}
+
+function Bar({ state, text, span, covers, ruler }: BarProps): ReactElement {
+  const stretch = ruler.stretchOf(span);
+  const labelX = placeLabel(labelWidth(text), stretch, covers);
+  return (
+    <span className="incident-span" data-state={state} style={ruler.boxOf(span)} title={text}>
+      {labelX !== null && <span style={{ marginLeft: labelX - stretch.from + WIDTH.padding / 4 }}>{text}</span>}
+    </span>
   );
 }

@@ -6,7 +6,8 @@ import { formatLogTime } from '../../../src/serverlog/timeline.ts';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { INCIDENT_TEXT } from '../../text/incident.ts';
 import type { LogExcerpt } from '../../worker/jobs/read-files.ts';
-import { readExcerpt } from './opened-files.ts';
+import { shortestUniqueName } from './file-names.ts';
+import { readExcerpt, useOpenedFiles } from './opened-files.ts';
 
 type LogLocation = Pick<LogQuote, 'file' | 'line'>;
 
@@ -31,10 +32,11 @@ export function QuotedLogLine({ quote }: { readonly quote: LogQuote }): ReactEle
 
 export function LogLocationLink({ place }: { readonly place: LogLocation }): ReactElement {
   const { file, line } = place;
+  const paths = useOpenedFiles().files.map(({ path }) => path);
   return (
     <DialogTrigger>
       <Button className="incident-link incident-place">
-        <>{`${file.replace(/^.*\//, '')}:${line}`}</>
+        <>{`${shortestUniqueName(file, paths)}:${line}`}</>
       </Button>
       <Popover title={`${file}:${line}`}>
         <ExcerptLines place={place} />

@@ -4,6 +4,7 @@ import { createStore } from '../../browser/create-store.ts';
 import { showPage } from '../../run/navigate.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import type { DroppedFile, LogExcerpt, DroppedFilesResult } from '../../worker/jobs/read-files.ts';
+import { withAddedFiles } from './file-names.ts';
 
 interface OpenedFilesState {
   readonly files: readonly DroppedFile[];
@@ -47,18 +48,9 @@ export async function openFiles(files: readonly DroppedFile[], isExample = false
   mine.end();
 }
 
-/** Servers often all call their log zookeeper.log, so a different file with the same name gets a number. */
 export function addFiles(added: readonly DroppedFile[]): Promise<void> {
-  const opened = filesStore.get();
-  const files = opened.isExample ? [] : [...opened.files];
-  for (const { path, file } of added) {
-    const namesakes = files.filter((each) => each.file.name === file.name && each.path.startsWith(path));
-    if (namesakes.some((each) => each.file.size === file.size && each.file.lastModified === file.lastModified)) {
-      continue;
-    }
-    files.push({ path: namesakes.length === 0 ? path : `${path} (${namesakes.length + 1})`, file });
-  }
-  return openFiles(files);
+  const { files, isExample } = filesStore.get();
+  return openFiles(withAddedFiles(isExample ? [] : files, added));
 }
 
 export async function readExcerpt(path: string, line: number): Promise<LogExcerpt | null> {
