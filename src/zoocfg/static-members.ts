@@ -70,6 +70,7 @@ function checkGroups(values: ReadonlyMap<string, string>, voterCount: number): v
     }
   }
 
-  if (grouped.size > 0 && grouped.size !== voterCount)
+  if (grouped.size > 0 && grouped.size !== voterCount) {
     throw new ConfigError('Every server must be in exactly one group');
+  }
 }

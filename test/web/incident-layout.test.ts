@@ -30,9 +30,9 @@ test('a citation shows only the folders that tell its file apart', () => {
   ]);
 });
 
-test("a bar's label takes the first place that no marker covers", () => {
+test("a bar's label takes the first place that no marker covers", async () => {
   const bar = { from: 20, to: 120 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(140), { maxLength: 4 }), fc.integer({ min: 1, max: 60 }), (xs, width) => {
       const markers = xs.map((x) => ({ from: x, to: x + 10 }));
       const isCovered = (x: number): boolean => markers.some(({ from, to }) => from <= x && x < to);
