@@ -1,9 +1,10 @@
 /** Replaces Node's clock and timer functions by those of a simulation. */
 
+import { addAbortListener } from 'node:events';
 import os from 'node:os';
 import timersModule from 'node:timers';
 import promisesModule from 'node:timers/promises';
-import { promisify } from 'node:util';
+import util, { promisify } from 'node:util';
 import type { AppProcess } from './app-process.ts';
 import { withRealFallback, type GlobalReplacement, type SimulationStatus } from './patch-globals.ts';
 import { normalizeDelay, VirtualTimer, findVirtualTimer, type TimerHost } from './timer.ts';
@@ -35,6 +36,8 @@ export function clockReplacements(clock: VirtualClock): GlobalReplacement[] {
       values: {
         now: withRealFallback(clock, now, performance.now.bind(performance)),
         mark: virtualPerformanceMark(clock),
+        measure: virtualPerformanceMeasure(clock),
+        timeOrigin: clock.startUs / 1000,
       },
     },
     {
@@ -45,7 +48,21 @@ export function clockReplacements(clock: VirtualClock): GlobalReplacement[] {
       },
     },
     { in: os, values: { uptime: withRealFallback(clock, () => now() / 1000, os.uptime) } },
+    {
+      in: util,
+      values: { debounce: refuseUtilTimer(clock, 'debounce'), throttle: refuseUtilTimer(clock, 'throttle') },
+    },
   ];
+}
+
+/** These functions use Node's internal timers, which can't be replaced. */
+function refuseUtilTimer(status: SimulationStatus, name: string): () => never {
+  const refuse = (): never => {
+    throw new Error(
+      `util.${name} isn't supported in a simulation, because it waits in real time. Use setTimeout instead.`,
+    );
+  };
+  return withRealFallback(status, refuse, Reflect.get(util, name));
 }
 
 function timerFunctions(clock: VirtualClock): Readonly<Record<string, unknown>> {
@@ -96,12 +113,7 @@ function virtualTimerPromises(clock: VirtualClock) {
     new Promise((resolve, reject) => {
       const abort = (): void => {
         timer.close();
-        reject(
-          Object.assign(new Error('The operation was aborted', { cause: signal?.reason }), {
-            name: 'AbortError',
-            code: 'ABORT_ERR',
-          }),
-        );
+        reject(abortError(signal));
       };
       const timer = new VirtualTimer(clock, clock.process(), ms, () => {
         signal?.removeEventListener('abort', abort);
@@ -114,9 +126,8 @@ function virtualTimerPromises(clock: VirtualClock) {
   const sleep = (ms: unknown, value?: unknown, options?: Abortable): Promise<unknown> =>
     wait(normalizeDelay(ms), value, options);
   const soon = (value?: unknown, options?: Abortable): Promise<unknown> => wait(0, value, options);
-  async function* every(ms: unknown, value?: unknown, options?: Abortable): AsyncGenerator {
-    for (;;) yield await sleep(ms, value, options);
-  }
+  const every = (ms: unknown, value?: unknown, options?: Abortable): AsyncGenerator =>
+    yieldTicks(clock, normalizeDelay(ms), value, options);
 
   return {
     setTimeout: withRealFallback(clock, sleep, setTimeout),
@@ -133,6 +144,42 @@ function virtualTimerPromises(clock: VirtualClock) {
   };
 }
 
+/** The promise form of `setInterval`. Its timer keeps its pace while the consumer works, and missed ticks queue up. */
+async function* yieldTicks(
+  clock: VirtualClock,
+  ms: number,
+  value: unknown,
+  { signal }: Abortable = {},
+): AsyncGenerator {
+  let ticks = 0;
+  let change = Promise.withResolvers<void>();
+  const tick = (): void => {
+    ticks += 1;
+    change.resolve();
+  };
+
+  using timer = new VirtualTimer(clock, clock.process(), ms, tick, true);
+  const abort = (): void => {
+    timer.close();
+    change.resolve();
+  };
+  using _listener = signal && addAbortListener(signal, abort);
+
+  while (signal?.aborted !== true) {
+    if (ticks === 0) {
+      change = Promise.withResolvers();
+      await change.promise;
+    }
+    for (; ticks > 0; ticks--) yield value;
+  }
+  throw abortError(signal);
+}
+
+function abortError(signal: AbortSignal | undefined): Error {
+  const error = new Error('The operation was aborted', { cause: signal?.reason });
+  return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+}
+
 /** `AbortSignal.timeout` in virtual time. */
 function virtualAbortTimeout(clock: VirtualClock): typeof AbortSignal.timeout {
   return (ms) => {
@@ -147,6 +194,19 @@ function virtualAbortTimeout(clock: VirtualClock): typeof AbortSignal.timeout {
 function virtualPerformanceMark(clock: VirtualClock): typeof performance.mark {
   const real = performance.mark.bind(performance);
   return withRealFallback(clock, (name, options) => real(name, { startTime: clock.now() / 1000, ...options }), real);
+}
+
+/** A measure without an end lasts until now. */
+function virtualPerformanceMeasure(clock: VirtualClock): typeof performance.measure {
+  const real = performance.measure.bind(performance);
+  const measure = (name: string, from: string | PerformanceMeasureOptions = {}, endMark?: string): unknown => {
+    const options = typeof from === 'string' ? { start: from } : from;
+    const hasEnd = endMark !== undefined || options.end !== undefined || options.duration !== undefined;
+    if (hasEnd) return Reflect.apply(real, null, [name, from, endMark]);
+
+    return real(name, { ...options, end: clock.now() / 1000 });
+  };
+  return withRealFallback(clock, measure, real) as typeof performance.measure;
 }
 
 /** Replaces `new Date()`, `Date()` and `Date.now()`. All other uses of Date are unchanged. */

@@ -7,7 +7,7 @@ import nodeCrypto from 'node:crypto';
 import { draw, makeKey, streamOf } from '../base/random.ts';
 import { withRealFallback, type GlobalReplacement, type SimulationStatus } from './patch-globals.ts';
 
-type View = NodeJS.ArrayBufferView;
+type View = NodeJS.ArrayBufferView | ArrayBufferLike;
 
 export function randomReplacements(seed: string, status: SimulationStatus): GlobalReplacement[] {
   const key = makeKey(`chance of applications ${seed}`);
@@ -16,8 +16,8 @@ export function randomReplacements(seed: string, status: SimulationStatus): Glob
   const next = (): number => draw(key, stream, drawn++);
   /** Random fraction with 53 bits, like Math.random. */
   const random = (): number => ((next() >>> 5) * 0x400_0000 + (next() >>> 6)) / 0x20_0000_0000_0000;
-  const fill = <T extends View>(view: T, offset = 0, size = view.byteLength - offset): T => {
-    const bytes = new Uint8Array(view.buffer, view.byteOffset + offset, size);
+  const fill = <T extends View>(view: T, offset?: number, size?: number): T => {
+    const bytes = selectBytes(view, offset, size);
     for (let i = 0; i < bytes.length; i++) bytes[i] = next();
     return view;
   };
@@ -61,6 +61,8 @@ export function randomReplacements(seed: string, status: SimulationStatus): Glob
     webcrypto.getRandomValues.bind(webcrypto),
   );
 
+  const bytesOrReal = withRealFallback(status, randomBytes, nodeCrypto.randomBytes);
+
   return [
     { in: Math, values: { random: withRealFallback(status, random, Math.random) } },
     // `getRandomValues` of node:crypto calls this method, so it needs no replacement of its own.
@@ -76,7 +78,11 @@ export function randomReplacements(seed: string, status: SimulationStatus): Glob
       values: {
         randomUUID: withRealFallback(status, randomUUID, nodeCrypto.randomUUID),
         randomUUIDv7: withRealFallback(status, randomUUIDv7, nodeCrypto.randomUUIDv7),
-        randomBytes: withRealFallback(status, randomBytes, nodeCrypto.randomBytes),
+        randomBytes: bytesOrReal,
+        // Its deprecated aliases.
+        pseudoRandomBytes: bytesOrReal,
+        prng: bytesOrReal,
+        rng: bytesOrReal,
         randomFillSync: withRealFallback(status, fill, nodeCrypto.randomFillSync),
         randomFill: withRealFallback(status, randomFill, nodeCrypto.randomFill),
         generateKeySync: withRealFallback(status, keyOf, nodeCrypto.generateKeySync),
@@ -85,6 +91,21 @@ export function randomReplacements(seed: string, status: SimulationStatus): Glob
       },
     },
   ];
+}
+
+/** Returns a part of a buffer as bytes. Like Node, it counts `offset` and `size` in the buffer's elements. */
+function selectBytes(view: View, offset = 0, size?: number): Uint8Array {
+  const bytes = ArrayBuffer.isView(view)
+    ? new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
+    : new Uint8Array(view);
+  const elementBytes = 'BYTES_PER_ELEMENT' in view ? view.BYTES_PER_ELEMENT : 1;
+
+  const start = offset * elementBytes;
+  const end = size === undefined ? bytes.length : start + size * elementBytes;
+  if (!(start >= 0 && start <= end && end <= bytes.length)) {
+    throw new RangeError(`the offset and size must be within the buffer's ${bytes.length / elementBytes} elements`);
+  }
+  return bytes.subarray(start, end);
 }
 
 type Callback<T> = (error: null, value: T) => void;

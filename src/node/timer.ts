@@ -66,6 +66,10 @@ export class VirtualTimer {
     return true;
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   /** Numeric id of the timer, which `clearTimeout` accepts too. */
   [Symbol.toPrimitive](): number {
     return this.#id;
