@@ -122,6 +122,7 @@ import { zookeeper2678 } from './bugs/zookeeper-2678.ts';
 import { zookeeper2684 } from './bugs/zookeeper-2684.ts';
 import { zookeeper2845 } from './bugs/zookeeper-2845.ts';
 import { zookeeper2872 } from './bugs/zookeeper-2872.ts';
+import { zookeeper2886 } from './bugs/zookeeper-2886.ts';
 import { zookeeper2926 } from './bugs/zookeeper-2926.ts';
 import { zookeeper2959 } from './bugs/zookeeper-2959.ts';
 import { zookeeper3023 } from './bugs/zookeeper-3023.ts';
@@ -218,6 +219,7 @@ export const MUTATIONS: readonly Mutation[] = [
   zookeeper1412,
   zookeeper4537,
   zookeeper2684,
+  zookeeper2886,
   zookeeper4508,
   zookeeper4921,
   zookeeper4466,

@@ -101,7 +101,7 @@ test('each seed that `releases` names still finds its bug', () => {
 });
 
 /** Bugs that joined the catalog after a version was measured. */
-const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {};
+const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = { '0.17.0': ['ZOOKEEPER-2886'] };
 
 test('the stored results cover every bug of their version that violates an invariant', () => {
   const { hunts, version } = readHuntResults();

@@ -33,7 +33,6 @@ export const HIDDEN_IN_MASTER: Readonly<Record<string, readonly string[]>> = {
 /** Properties that no scenario violates. */
 export const UNBROKEN: Readonly<Record<string, string>> = {
   'I-SYNC': 'no release promises it: scenarios/failures/stale-sync.yaml breaks it without a mutation (ZOOKEEPER-1675)',
-  'I-CAUSE': 'only hunts check it by default, and a scenario of a bug shows the harm instead',
   'I-RULE': 'only hunts check it by default, and a scenario of a bug shows the harm instead',
   'I-SPEC': 'only hunts check it by default, and test/spec/bugs.slow.test.ts checks the scenarios against it',
   'I-WORK': 'only hunts check it by default, and test/search/hunt/acceptance.slow.test.ts breaks it',

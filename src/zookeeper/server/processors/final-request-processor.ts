@@ -323,7 +323,7 @@ function finish(ctx: ServerContext, chain: RequestProcessors, answer: FinalResul
   const connection = connectionAt(ctx, request.connection);
   if (connection === null) return;
 
-  if (isMoved(answer)) {
+  if (closesAsMoved(ctx, answer)) {
     closeAfterSending(ctx, request.connection); // a moved session gets no answer (SESS-26)
     return;
   }
@@ -346,11 +346,10 @@ function closeHolder(ctx: ServerContext, session: string): void {
   if (connection !== null) closeConnection(ctx, connection.id, 'session-closed');
 }
 
-function isMoved({ error, result }: FinalResult): boolean {
+function closesAsMoved(ctx: ServerContext, { error, result }: FinalResult): boolean {
   if (error === 'SESSIONMOVED') return true;
   if (result?.op !== 'multi') return false;
-  for (const sub of result.results) if (sub.error === 'SESSIONMOVED') return true;
-  return false;
+  return result.results.some((sub) => sub.error === 'SESSIONMOVED') && ctx.decide.server.movedMultiClosesConnection;
 }
 
 function reply(
