@@ -165,14 +165,15 @@ async function* yieldTicks(
   };
   using _listener = signal && addAbortListener(signal, abort);
 
-  while (signal?.aborted !== true) {
+  for (;;) {
+    if (signal?.aborted === true) throw abortError(signal);
+
     if (ticks === 0) {
       change = Promise.withResolvers();
       await change.promise;
     }
     for (; ticks > 0; ticks--) yield value;
   }
-  throw abortError(signal);
 }
 
 function abortError(signal: AbortSignal | undefined): Error {
