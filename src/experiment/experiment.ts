@@ -11,6 +11,7 @@ import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames } from '../scenario/readings.ts';
 import { timingOf } from '../scenario/timing.ts';
+import { refuseUnread } from '../scenario/uses.ts';
 import { listCombinations, overrideVariables, readScenarioYaml, withValues } from '../scenario/variables.ts';
 import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
@@ -240,6 +241,8 @@ function parseSetting(
   open: SettingOpener,
 ): Setting {
   const scenario = parseScenario(text, file);
+  refuseUnread(scenario, 'experiment');
+
   const { ensemble, monitor } = open(scenario, overrides);
   const presets = [...new Set(ensemble.servers.map(({ preset }) => preset))];
   const expectations = (scenario.document.expect ?? []).flatMap((each) =>

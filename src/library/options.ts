@@ -9,6 +9,7 @@ import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocum
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { findMeantRange } from '../scenario/seed-range.ts';
+import { refuseUnread } from '../scenario/uses.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
 import { checkOptionKeys } from './client/arguments.ts';
@@ -106,6 +107,7 @@ export function parseSimulateOptions(options: Setup): ParsedSimulateOptions {
     typeof text === 'string'
       ? parseScenario(text, 'simulate')
       : parseScenario(optionsToScenario(content), 'simulate()');
+  refuseUnread(scenario, 'library', seed === undefined ? [] : ['seeds']);
 
   return {
     scenario,

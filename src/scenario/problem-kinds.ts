@@ -3,3 +3,8 @@
 export const PROBLEM_KINDS = ['winners', 'entries', 'reads', 'history'] as const;
 
 export type ProblemKind = (typeof PROBLEM_KINDS)[number];
+
+/** The other kinds are about requests. */
+export function isAboutLogs(kind: ProblemKind | undefined): boolean {
+  return kind === 'winners' || kind === 'entries';
+}

@@ -4,6 +4,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { resolveLinkedName } from '../../scenario/former/linked-texts.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { checkHuntedScript } from '../../search/from-script/check-script.ts';
 import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
 import { playScript } from '../../search/from-script/starting-point.ts';
 import { extractHuntBase, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
@@ -144,22 +145,19 @@ async function checkTarget(
     );
   }
 
-  await terminal.atOnce(() => checkScript(scenario, parseRunOptions({}, link), terminal));
-  return target;
-}
-
-/** Plays the script, so that a mistake is reported once, with its place in the user's file, instead of once per seed. */
-function checkScript(scenario: Scenario, overrides: RunOptions, terminal: Terminal): void {
-  const warn = (text: string): void => terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
-  const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
-  if (failed !== undefined) {
-    warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
-  }
+  if (link === null) await terminal.atOnce(() => checkHuntedScript(scenario));
+  else await terminal.atOnce(() => warnOfFailedLine(scenario, parseRunOptions({}, link), terminal));
 
   // A counterexample's expectations only describe its bug, and a sweep needs a scenario that passes.
-  const hasExpectations =
-    scenario.document.expect !== undefined || scenario.lines.some(({ expect }) => expect !== undefined);
-  if (hasExpectations && expectedViolations(scenario).length === 0) {
-    warn('this hunt ignores "expect". To find a fault that breaks an expectation, use --sweep.');
-  }
+  if (scenario.document.expect === undefined || expectedViolations(scenario).length > 0) return target;
+  return { ...target, warning: `this hunt doesn't check "expect" after its own faults. For that, use --sweep.` };
+}
+
+/** A link's settings and clicks may be meant to break its script, and nobody can edit that. So it isn't refused. */
+function warnOfFailedLine(scenario: Scenario, overrides: RunOptions, terminal: Terminal): void {
+  const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
+  if (failed === undefined) return;
+
+  const text = `the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`;
+  terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
 }

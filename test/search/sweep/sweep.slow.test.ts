@@ -74,7 +74,7 @@ test('a fault that breaks several expectations is printed and saved once', async
 test('--from-script says that it tried no fault during the script', async () => {
   const { out, err } = await zablab(['hunt', fileOf('stale-read'), '--from-script', '--runs', '1', '--jobs', '1']);
   expect(out).toMatch(/no fault during your script[^]*stale-read.yaml --sweep/);
-  expect(err).toContain('ignores "expect"');
+  expect(err).toBe('');
 });
 
 const WAITS_FOR_CONFIG = `export async function app(zk) {
