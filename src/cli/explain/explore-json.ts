@@ -29,7 +29,7 @@ export const exploreJson = z.strictObject({
   ends: z.int().nonnegative(),
   /** Distinct states of servers and clients at the final states. */
   outcomes: z.array(z.string()),
-  /** What the clients can see. Null after a violation, and if no request is explored. */
+  /** What the clients can see. Null after a violation, and if there's neither an explored request nor an expectation. */
   results: z
     .strictObject({
       /** False if a search stopped early, left a call unanswered, or crossed a recovery, so there may be more. */
@@ -56,6 +56,8 @@ export const exploreJson = z.strictObject({
           link: z.string().nullable(),
         }),
       ),
+      /** Why the command fails although `violation` is null: a missed expectation, or a violation in another search. */
+      failures: z.array(z.string()),
       warnings: z.array(z.string()),
     })
     .nullable(),

@@ -1,8 +1,5 @@
 /** The results of an exploration as its clients see them. */
 
-import { affirmed, parseCondition, type Condition } from '../../scenario/condition.ts';
-import { expectedCondition } from '../../scenario/expected-condition.ts';
-import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { describeExpectedReply, evaluateStateExpectation } from '../../simulation/outcome.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import type { PathUsage } from './budget.ts';
@@ -15,24 +12,6 @@ export interface ClientResult {
   readonly isPending: boolean;
   /** The expectations that it misses. */
   readonly misses: readonly string[];
-}
-
-/** An entry of the scenario's `expect` about a znode. The other kinds need real timing or a whole run. */
-export interface ZnodeExpectation {
-  readonly text: string;
-  readonly condition: Condition;
-}
-
-export function listZnodeExpectations({ document, lines }: Scenario, prefix: number): ZnodeExpectation[] {
-  // An explored line binds no name.
-  if (lines.slice(prefix).some((line) => line.as !== undefined)) return [];
-  return (document.expect ?? []).flatMap((expected) => {
-    const text = 'state' in expected && !('before' in expected) ? expectedCondition(expected) : null;
-    const condition = text === null ? null : parseCondition(text);
-    return text !== null && condition !== null && ['node', 'fact'].includes(affirmed(condition).is)
-      ? { text, condition }
-      : [];
-  });
 }
 
 /** Describes the final state that the model's world is in. */

@@ -14,8 +14,10 @@ import { listAllowedResults, type Step } from '../../support/visible-results.ts'
 async function explore(scenario: string, ...flags: string[]) {
   const [named, stdin] = scenario.startsWith('models/') ? [scenario, ''] : ['-', scenario];
   const { code, out, err } = await zablab(['explore', named, '--json', ...flags], { stdin });
-  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(err).toBe('');
+
   const results = exploreJson.parse(JSON.parse(out)).results!;
+  expect(code).toBe(results.failures.length === 0 ? 0 : 1);
   return {
     ...results,
     texts: results.rows.map(({ clients }) => clients.map(({ name, sees }) => `${name}: ${sees.join(', ')}`).join('; ')),
@@ -143,17 +145,17 @@ test.for(sampleOf(['4', '1'], 1))(
 
 test("the list waits for clients that the script doesn't, and results that miss an expectation are marked", async () => {
   const script = [{ until: 'all serving' }, { alice: 'create /x a' }, { bob: 'get /x', expect: 'a' }];
-  const { rows, complete, warnings } = await explore(
+  const { rows, complete, failures } = await explore(
     JSON.stringify({
       mode: 'coarse',
       clients: APART,
       script,
-      expect: ['/x = a on all', 'leader elected', { holds: 'I-LOSS' }],
+      expect: ['/x = a on all', { holds: 'I-LOSS' }],
     }),
   );
 
   expect([complete, ...rows.map(({ misses }) => misses)]).toEqual([true, ['bob: get /x returns a'], []]);
-  expect(warnings).toEqual([expect.stringContaining('1 entry under "expect"')]);
+  expect(failures).toEqual([expect.stringContaining('"bob: get /x returns a" fails')]);
   const wrong = await explore(scenarioOf(READ_AFTER, { clients: APART, expect: ['/x = 2 on all'] }));
   expect(wrong.rows.map(({ misses }) => misses)).toEqual([['/x = 2 on all'], ['/x = 2 on all']]);
 });
@@ -220,9 +222,9 @@ test('a script that starts before the election gets a warning at once, and still
   expect(out).toContain('only this result:\n  1. alice: create /x');
 });
 
-test('a violation in another placement is only a warning', async () => {
+test('a violation in another placement fails the command', async () => {
   const lines = [{ bob: 'get -w /x' }, { alice: 'set /x 1' }, { bob: 'get /x' }];
-  const { warnings } = await explore(
+  const { failures } = await explore(
     JSON.stringify({
       mode: 'coarse',
       clients: ['alice', 'bob'],
@@ -233,7 +235,7 @@ test('a violation in another placement is only a warning', async () => {
     '--states',
     '20000',
   );
-  expect(warnings).toContainEqual(expect.stringMatching(/^I-\w+ \(.+\) is violated with alice on /));
+  expect(failures).toContainEqual(expect.stringMatching(/^I-\w+ \(.+\) is violated with alice on /));
 });
 
 test('--out saves a run for each result, whose link opens at the race', async () => {

@@ -82,8 +82,3 @@ test.for<[string, string, string]>([
   const { code, err } = await zablab(['explore', '-'], { stdin: `name: x\n${text}` });
   expect({ code, err }).toMatchObject({ code: 2, err: expect.stringContaining(`zablab: <stdin>:${message}`) });
 });
-
-test('explore accepts expectations that use names defined by later script lines', async () => {
-  const stdin = 'name: x\nscript:\n  - until: all serving\n  - kill: leader\n    as: old\nexpect: [old is down]\n';
-  expect(await zablab(['explore', '-', '--states', '50'], { stdin })).toMatchObject({ code: 0, err: '' });
-});
