@@ -1,4 +1,4 @@
-/** Sets problems without end. Each aims at one wrong rule: it's drawn again until that rule's answer is wrong. */
+/** Sets problems without end. Each aims at one wrong rule: it's drawn again until only that rule gives its wrong answer. */
 
 import type { ProblemKind } from '../scenario/problem-kinds.ts';
 import { drawHistory } from './draw-history.ts';
@@ -7,7 +7,7 @@ import { drawReads } from './draw-reads.ts';
 import { makeDraws, type Draws } from './draws.ts';
 import { poseEntries, WRONG_FATES } from './entries.ts';
 import { poseHistory, WRONG_VALUES } from './history.ts';
-import { isRight, type Problem } from './problem.ts';
+import { listMisconceptions, type Problem } from './problem.ts';
 import { poseReads, READS_MISTAKES } from './reads-problem.ts';
 import { poseWinners, WINNERS_RULES } from './winners.ts';
 
@@ -27,7 +27,10 @@ const AIMS: Readonly<Record<ProblemKind, readonly Aim[]>> = {
 };
 
 /** With fewer, guessing pays, and more don't fit on a small screen. */
-const CHOICES = { min: 3, max: 7 };
+const CHOICES = { min: 4, max: 7 };
+
+/** Random ticks earn up to a third in a lopsided problem, so only one in this many is kept. */
+const LOPSIDED_ODDS = 3;
 
 /** The same kind, number, and secret always give the same problem. Practice has no secret. */
 export function generateProblem(kind: ProblemKind, number: number, secret = ''): Problem {
@@ -36,7 +39,8 @@ export function generateProblem(kind: ProblemKind, number: number, secret = ''):
 
   for (;;) {
     const problem = draw(draws);
-    if (isFair(problem) && catches(problem, rule)) return problem;
+    if (!isFair(problem) || !catches(problem, rule)) continue;
+    if (!isLopsided(problem) || draws.oneIn(LOPSIDED_ODDS)) return problem;
   }
 }
 
@@ -48,6 +52,13 @@ function isFair({ choices }: Problem): boolean {
   return possible > 0 && 4 * possible <= 3 * choices.length;
 }
 
+/** Whether one choice differs from all the others. */
+function isLopsided({ choices }: Problem): boolean {
+  const possible = choices.filter(({ can }) => can).length;
+  return possible === 1 || possible === choices.length - 1;
+}
+
 function catches(problem: Problem, rule: string): boolean {
-  return problem.misconceptions.some((each) => each.rule === rule && !isRight(problem, each.ticks));
+  const aimed = problem.misconceptions.find((each) => each.rule === rule);
+  return aimed !== undefined && listMisconceptions(problem, aimed.ticks).length === 1;
 }

@@ -4,7 +4,7 @@ import { capitalize, joinWithAnd } from '../base/english.ts';
 import { compareText } from '../base/text.ts';
 import { findOrder, type HistoryCall } from '../properties/history/linearizability.ts';
 import { blankCells, cell, type Cell, type Grid } from './grid.ts';
-import type { Choice, Misconception, Problem } from './problem.ts';
+import { allowsSomeResult, type Choice, type Misconception, type Problem } from './problem.ts';
 
 export interface Request {
   readonly client: string;
@@ -69,7 +69,7 @@ export function poseHistory(question: HistoryQuestion): Problem {
     misconceptions: WRONG_VALUES.map(({ allows, ...words }) => ({
       ...words,
       ticks: values.map((value) => allows(question, value)),
-    })),
+    })).filter(allowsSomeResult),
   };
 }
 

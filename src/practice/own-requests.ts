@@ -4,7 +4,7 @@ import { utf8OfBytes } from '../base/bytes.ts';
 import { formatCount } from '../base/english.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { ALL_MODIFIERS } from '../scenario/modifier-names.ts';
-import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
+import { readRawSetup, type Scenario, type ScriptLine } from '../scenario/parse-scenario.ts';
 import { isSameAcl } from '../zookeeper/client/zkcli-acl.ts';
 import { OPEN_ACL_UNSAFE } from '../zookeeper/server/protocol.ts';
 import { poseHistory, type Request } from './history.ts';
@@ -30,7 +30,7 @@ export function poseOwnReads(scenario: Scenario): Problem {
   const stuck = findStuckRead(question);
 
   for (const [i, { line, step }] of written.entries()) {
-    const isWrite = step.op === 'create' || step.op === 'set';
+    const isWrite = step.op === 'create' || step.op === 'set' || step.op === 'delete';
     if (!isWrite && hasExpired(question.steps.slice(0, i), step.client)) {
       throw lineError(line, `${step.client}'s session has expired, so in a problem it can only try to write`);
     }
@@ -57,14 +57,17 @@ export function poseOwnReads(scenario: Scenario): Problem {
 
 /** Throws InputError. */
 export function poseOwnHistory(scenario: Scenario): Problem {
-  const [first, ...written] = readSteps(scenario, 'history', ['expect', 'at', 'within']);
-  if (first?.step.op !== 'create' || first.line.at !== undefined) {
-    throw problemError(scenario, 'a history starts with a create without "at", such as `- alice: create /x 0`');
+  const all = readSteps(scenario, 'history', ['expect', 'at', 'within']);
+  const first = all.find(({ step }) => step.op === 'create');
+  if (first?.step.op !== 'create' || first.line.at !== undefined || first.line.within !== undefined) {
+    throw problemError(scenario, 'a history starts with a create without a time, such as `- alice: create /x 0`');
   }
+
+  if (first.line.expect?.includes('ok') === false) throw lineError(first.line, "a history's writes all succeed");
 
   const { path, value: initial } = first.step;
   const requests: Request[] = [];
-  for (const each of written) requests.push(readRequest(each, path, requests));
+  for (const each of all) if (each !== first) requests.push(readRequest(each, path, requests));
 
   const [asked, second] = requests.filter(({ value }) => value === '');
   if (asked === undefined || second !== undefined) {
@@ -103,10 +106,7 @@ function readRequest({ line, step }: WrittenStep, path: string, earlier: readonl
 /** A first line that waits for the servers changes nothing, so it's allowed. */
 function readSteps(scenario: Scenario, kind: 'reads' | 'history', modifiers: readonly string[]): WrittenStep[] {
   const { lines, document } = scenario;
-  const unused = (['expect', 'always', 'eventually', 'clicks', 'schedule'] as const).find((key) => key in document);
-  if (unused !== undefined) {
-    throw new InputError(scenario.keyPlaceOf([unused]), `a ${kind} problem isn't run, so remove its "${unused}"`);
-  }
+  checkClients(scenario);
 
   const requests = lines[0]?.text === 'until: all serving' ? lines.slice(1) : lines;
   if (requests.length > REQUESTS_MAX[kind]) {
@@ -120,7 +120,8 @@ function readSteps(scenario: Scenario, kind: 'reads' | 'history', modifiers: rea
   return requests.map((line) => {
     const step = readStep(line);
     if (step === null || !clients.includes(step.client)) {
-      const allowed = kind === 'reads' ? 'create, create -e, set, get, sync, and expire' : 'create, set, and get';
+      const allowed =
+        kind === 'reads' ? 'create, create -e, set, delete, get, sync, and expire' : 'create, set, and get';
       throw lineError(line, `a ${kind} problem only has ${allowed}, each for one client and without other options`);
     }
 
@@ -130,6 +131,21 @@ function readSteps(scenario: Scenario, kind: 'reads' | 'history', modifiers: rea
     checkStep(line, step);
     return { line, step };
   });
+}
+
+/** The rule covers every choice of followers, so it would be wrong for clients that are tied to a server. */
+function checkClients(scenario: Scenario): void {
+  const { clients } = readRawSetup(scenario);
+
+  for (const [i, client] of clients.entries()) {
+    const key = Object.keys(client).find((each) => each !== 'name' && each !== 'count');
+    if (key === undefined) continue;
+
+    throw new InputError(
+      scenario.keyPlaceOf(['clients', i, key]),
+      `a problem's client can't have "${key}", because the key covers any client on any follower. To ask about this setup, use \`zablab explore\` without "problem"`,
+    );
+  }
 }
 
 function readStep(line: ScriptLine): Step | null {
@@ -142,6 +158,7 @@ function readStep(line: ScriptLine): Step | null {
     return { op: 'get', client, path: operation.path, value: line.expect?.[0] ?? null };
   }
 
+  if (operation.op === 'delete' && operation.version === -1) return { op: 'delete', client, path: operation.path };
   if (operation.op !== 'create' && operation.op !== 'setData') return null;
 
   const write = { client, path: operation.path, value: operation.data === null ? '' : utf8OfBytes(operation.data) };
@@ -163,7 +180,7 @@ function checkStep(line: ScriptLine, step: Step): void {
     const isOneValue =
       line.expect === undefined || (line.expect.length === 1 && !['ok', ''].includes(step.value ?? ''));
     if (!isOneValue) throw lineError(line, `a given read's "expect" is the one value that it returned`);
-  } else if (step.value === '' || step.value === MISSING) {
+  } else if (step.op !== 'delete' && (step.value === '' || step.value === MISSING)) {
     throw lineError(line, `this write needs a value that a read can be told by, as in \`${step.op} ${step.path} 1\``);
   }
 }

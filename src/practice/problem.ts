@@ -47,8 +47,13 @@ export function isRight({ choices }: Problem, ticks: readonly boolean[]): boolea
   return choices.every(({ can }, i) => can === ticks[i]);
 }
 
-/** Returns the first wrong rule that gives exactly these ticks; null if none does, or if they're right. */
-export function findMisconception(problem: Problem, ticks: readonly boolean[]): Misconception | null {
-  if (isRight(problem, ticks)) return null;
-  return problem.misconceptions.find((each) => each.ticks.every((tick, i) => tick === ticks[i])) ?? null;
+/** Returns the wrong rules that give exactly these ticks; none if the ticks are right. */
+export function listMisconceptions(problem: Problem, ticks: readonly boolean[]): Misconception[] {
+  if (isRight(problem, ticks)) return [];
+  return problem.misconceptions.filter((each) => each.ticks.every((tick, i) => tick === ticks[i]));
+}
+
+/** A read always returns something, so a student who holds a rule that rules everything out would drop that rule. */
+export function allowsSomeResult({ ticks }: Misconception): boolean {
+  return ticks.includes(true);
 }

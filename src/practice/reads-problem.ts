@@ -4,7 +4,7 @@ import { assert } from '../base/assert.ts';
 import { capitalize, joinWithAnd } from '../base/english.ts';
 import { compareText } from '../base/text.ts';
 import { cell, type Cell, type Grid } from './grid.ts';
-import type { Choice, Misconception, Problem } from './problem.ts';
+import { allowsSomeResult, type Choice, type Misconception, type Problem } from './problem.ts';
 import { buildReadsRun, commandOf } from './reads-run.ts';
 import {
   findLatestPositions,
@@ -67,7 +67,7 @@ export function poseReads(question: ReadsQuestion): Problem {
   return {
     kind: 'reads',
     heading: 'Each request ends before the next begins.',
-    setup: `${premise}The clients may be on different ZooKeeper servers, and the leader doesn't change.`,
+    setup: `${premise}Each client is on a follower, perhaps a different one, and the leader doesn't change.`,
     question: `What can ${readers} read in ${asked.length === 1 ? `step ${numbers}` : `steps ${numbers}, in that order`}?`,
     figure: drawSteps(question, false),
     solvedFigure: drawSteps(question, true),
@@ -76,7 +76,7 @@ export function poseReads(question: ReadsQuestion): Problem {
     misconceptions: READS_MISTAKES.map((mistake) => ({
       ...mistake,
       ticks: answers.map((values) => findStuckRead(withAnswer(question, values), mistake.rule) === null),
-    })),
+    })).filter(allowsSomeResult),
   };
 }
 

@@ -1,6 +1,6 @@
 /**
  * The run in which every read returns its value. A client with a stale read gets a follower of its own, and the run
- * holds the first proposal that the read must miss. Everyone else is on the leader.
+ * holds the first proposal that the read must miss. Everyone else shares a follower that keeps up.
  */
 
 import { unreachable } from '../base/assert.ts';
@@ -35,7 +35,8 @@ export function buildReadsRun(question: ReadsQuestion, guide: RunGuide): Scenari
 
   const lagging = clients.filter((client) => holds.some((hold) => hold.client === client));
   const servers = Math.max(3, 2 * lagging.length + 1);
-  const serverOf = (client: string): string => `s${lagging.includes(client) ? lagging.indexOf(client) + 1 : servers}`;
+  const serverOf = (client: string): string =>
+    `s${lagging.includes(client) ? lagging.indexOf(client) + 1 : servers - 1}`;
   const connected = `${clients.join(', ')} are connected`;
 
   return {
@@ -73,7 +74,8 @@ export function commandOf(step: Step): string {
       return [step.op, ...flags, quoteWord(step.path), quoteWord(step.value)].join(' ');
     }
     case 'get':
-      return `get ${quoteWord(step.path)}`;
+    case 'delete':
+      return `${step.op} ${quoteWord(step.path)}`;
     case 'sync':
       return 'sync /';
     case 'expire':

@@ -16,6 +16,7 @@ export type Step =
       readonly isEphemeral: boolean;
     }
   | { readonly op: 'set'; readonly client: string; readonly path: string; readonly value: string }
+  | { readonly op: 'delete'; readonly client: string; readonly path: string }
   | { readonly op: 'sync' | 'expire'; readonly client: string }
   | Read;
 
@@ -173,7 +174,10 @@ export function countAnswers(question: ReadsQuestion): number {
   return counts.reduce((product, count) => product * count, 1);
 }
 
-/** Even a failed write's value is a candidate. NONODE is one only if the znode was missing since the client caught up. */
+/**
+ * Even a failed write's value is a candidate. NONODE is one if anyone deleted the znode, or if it was missing
+ * since the client caught up.
+ */
 function listCandidates(question: ReadsQuestion, { client, path }: Read, index: number): string[] {
   const earlier = question.steps.slice(0, index);
   const written = earlier.flatMap((step) =>
@@ -182,7 +186,9 @@ function listCandidates(question: ReadsQuestion, { client, path }: Read, index: 
 
   const timeline = playWrites(question);
   const caughtUp = earlier.findLastIndex((step) => step.client === client && step.op !== 'get') + 1;
-  const canBeMissing = listPositions(caughtUp, index).some((each) => valueAt(timeline, each, path) === MISSING);
+  const isDeleted = earlier.some((step) => step.op === 'delete' && step.path === path);
+  const canBeMissing =
+    isDeleted || listPositions(caughtUp, index).some((each) => valueAt(timeline, each, path) === MISSING);
 
   return [
     ...new Set([...(question.zeroed.includes(path) ? ['0'] : []), ...written, ...(canBeMissing ? [MISSING] : [])]),
@@ -195,7 +201,7 @@ function listPositions(first: number, last: number): number[] {
 
 function errorOf(tree: Tree, step: Step): WriteError | null {
   if (step.op === 'create' && tree.has(step.path)) return 'NODEEXISTS';
-  return step.op === 'set' && !tree.has(step.path) ? 'NONODE' : null;
+  return (step.op === 'set' || step.op === 'delete') && !tree.has(step.path) ? 'NONODE' : null;
 }
 
 function applyStep(tree: Tree, step: Step): Tree {
@@ -204,6 +210,8 @@ function applyStep(tree: Tree, step: Step): Tree {
       return new Map(tree).set(step.path, { value: step.value, owner: step.isEphemeral ? step.client : null });
     case 'set':
       return new Map(tree).set(step.path, { value: step.value, owner: tree.get(step.path)?.owner ?? null });
+    case 'delete':
+      return new Map([...tree].filter(([path]) => path !== step.path));
     case 'expire':
       return new Map([...tree].filter(([, { owner }]) => owner !== step.client));
     case 'get':

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { hashString } from '../../src/base/hash.ts';
 import { generateProblem } from '../../src/practice/generate.ts';
-import { findMisconception, isRight, type Problem } from '../../src/practice/problem.ts';
+import { isRight, listMisconceptions, type Problem } from '../../src/practice/problem.ts';
 import { PROBLEM_KINDS } from '../../src/scenario/problem-kinds.ts';
 import { repeats } from '../support/sample.ts';
 import { electEveryMajority, listFlaws, tryEveryOrder, tryEveryPrefix } from './oracles.ts';
@@ -33,12 +33,34 @@ describe.each(PROBLEM_KINDS)('500 problems of the kind %s', (kind) => {
     for (const problem of problems) {
       const right = problem.choices.map(({ can }) => can);
       expect(new Set(right).size).toBe(2);
-      expect(findMisconception(problem, right)).toBeNull();
+      expect(listMisconceptions(problem, right)).toEqual([]);
 
-      for (const { ticks } of problem.misconceptions.filter((each) => !isRight(problem, each.ticks))) {
-        expect(findMisconception(problem, ticks)?.ticks).toEqual(ticks);
+      for (const mistake of problem.misconceptions.filter((each) => !isRight(problem, each.ticks))) {
+        expect(listMisconceptions(problem, mistake.ticks)).toContain(mistake);
       }
     }
+  });
+
+  test('each wrong rule is the only explanation of its answer in at least an eighth', () => {
+    const alone = problems.map((problem) =>
+      problem.misconceptions.filter(({ ticks }) => listMisconceptions(problem, ticks).length === 1),
+    );
+    expect(alone.filter(({ length }) => length === 0)).toEqual([]);
+
+    const counts = Map.groupBy(alone.flat(), ({ rule }) => rule);
+    expect(counts.size).toBe(Math.max(...problems.map(({ misconceptions }) => misconceptions.length)));
+    for (const [rule, { length }] of counts) expect(length, rule).toBeGreaterThan(500 / 8);
+  });
+
+  test('ticking nothing gets a diagnosis only if nothing may happen', () => {
+    const diagnosed = problems.filter(
+      (problem) =>
+        listMisconceptions(
+          problem,
+          problem.choices.map(() => false),
+        ).length > 0,
+    );
+    expect(diagnosed.length > 0).toBe(kind === 'entries');
   });
 
   test('a secret gives other problems', () => {
@@ -55,10 +77,10 @@ test('printed numbers keep their problems', () => {
   );
   expect(texts.map((text) => hashString(text))).toMatchInlineSnapshot(`
     [
-      1248576305,
-      2455786901,
-      3556925646,
-      2944961287,
+      2387964297,
+      646897649,
+      61709391,
+      2786918524,
     ]
   `);
 });

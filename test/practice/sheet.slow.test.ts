@@ -4,8 +4,10 @@ import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, expect, test, vi } from 'vitest';
 import { generateProblem } from '../../src/practice/generate.ts';
+import { PROBLEM_KINDS } from '../../src/scenario/problem-kinds.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder, savedAs } from '../support/folder.ts';
+import { SEED } from '../support/sample.ts';
 
 type Xml = ReturnType<XMLParser['parse']>;
 
@@ -83,7 +85,7 @@ test("Moodle's pool has the key, with shares that Moodle accepts, and ticking ev
   const log = Array.from({ length: 13 }, (_, i) => `1.${i + 1}`).join(', ');
   const long = savedAs(
     'long.yaml',
-    `problem: entries\nensemble: { servers: [{ name: s1, log: [${log}] }, { name: s2 }] }`,
+    `problem: entries\nensemble: { servers: [{ name: s1, log: [${log}] }, { name: s2, log: [1.1] }] }`,
   );
   const out = newFolder();
   await zablab(['lab', 'sheet', 'winners', 'reads', long, '--public', '--seeds', '1..4', '--out', out]);
@@ -92,15 +94,62 @@ test("Moodle's pool has the key, with shares that Moodle accepts, and ticking ev
   expect(questions.map(({ type }: Xml) => type[0]).join('')).toBe('cmmmmcmmmmcm');
 
   const rightOf = ({ answer }: Xml) => answer.filter(({ fraction }: Xml) => fraction > 0);
-  expect(rightOf(questions[7]).map(({ text }: Xml) => text)).toEqual(keyOf('reads', 2));
+  expect(new Set(rightOf(questions[7]).map(({ text }: Xml) => text))).toEqual(new Set(keyOf('reads', 2)));
   for (const question of questions.filter(({ type }: Xml) => type === 'multichoice')) {
     const sum = (answers: Xml[]) => answers.reduce((total, { fraction }) => total + Number(fraction), 0);
     expect(sum(rightOf(question))).toBeCloseTo(100);
-    expect(sum(question.answer)).toBeCloseTo(0);
+    expect(sum(question.answer)).toBeCloseTo(question === questions.at(-1) ? 100 : 0);
     expect(question.answer.filter(({ fraction }: Xml) => !MOODLE_SHARES.includes(Math.abs(fraction)))).toEqual([]);
     expect(question.answer.filter(({ feedback }: Xml) => feedback.text === '')).toEqual([]);
     expect(question.questiontext.text).toContain('<table');
   }
+});
+
+test.for(PROBLEM_KINDS)('no fixed pattern of ticks earns over 30%% in Moodle, in 300 variants of %s', async (kind) => {
+  const { read } = await makeSheet(kind, '--seeds', '1..300', '--secret', `guess ${SEED}`);
+  const questions: number[][] = parseXml(read('moodle.xml'))
+    .quiz.question.slice(1)
+    .map(({ answer }: Xml) => answer.map(({ fraction }: Xml) => Number(fraction)));
+
+  // Moodle never gives less than nothing.
+  const earn = (shares: number[], pattern: number) =>
+    Math.max(
+      0,
+      shares.reduce((sum, share, i) => sum + share * ((pattern >> i) & 1), 0),
+    );
+  const patterns = Array.from({ length: 2 ** 7 }, (_, pattern) => pattern);
+  const averages = [questions, questions.map((shares) => shares.toReversed())].flatMap((each) =>
+    patterns.map((pattern) => each.reduce((sum, shares) => sum + earn(shares, pattern), 0) / 300),
+  );
+
+  expect(Math.max(...averages)).toBeLessThanOrEqual(30);
+  expect(read('moodle.xml')).not.toContain('None of these');
+});
+
+test("each variant has its own title, and a question that's too long for Canvas is refused", async () => {
+  const { read } = await makeSheet(
+    savedAs('own.yaml', OWN.replace(/name: .*/, 'name: For $reader')),
+    '--seeds',
+    '1..2',
+  );
+  const titles = read('sheet.html')
+    .match(/For \w+|What can \w+/g)!
+    .join()
+    .toLowerCase();
+  expect(titles).toMatch(/^(for (alice|bob),what can \2,?){2}$/);
+  expect(read('moodle.xml')).toMatch(/For alice \(variant/);
+  expect(read('moodle.xml')).toMatch(/For bob \(variant/);
+
+  const clients = ['alice', 'bob', 'carol', 'dave', 'erin'];
+  const long = (value: string) => {
+    const writes = Array.from({ length: 37 }, (_, i) => `${clients[i % 5]}: set /b ${value}`);
+    const script = ['alice: create /a 0', 'alice: create /b 0', ...writes, 'bob: get /a'];
+    return savedAs('long.yaml', `problem: reads\nclients: [${clients.join()}]\nscript: [${script.join(', ')}]`);
+  };
+
+  const fitting = await makeSheet(long('1'), '--seeds', '1..1');
+  expect(parseXml(fitting.read('moodle.xml')).quiz.question[1].questiontext.text.length).toBeLessThan(16_384);
+  expect((await zablab(['lab', 'sheet', long('x'.repeat(300)), '--out', newFolder()])).err).toContain('too long');
 });
 
 test("Canvas's pool picks one variant from each group, and only the exact ticks score", async () => {
@@ -117,7 +166,7 @@ test("Canvas's pool picks one variant from each group, and only the exact ticks 
   const labels = presentation.response_lid.render_choice.response_label;
   const textOf = ({ '#text': id }: Xml) => labels.find(({ ident }: Xml) => ident === id).material.mattext['#text'];
   const { varequal, not } = resprocessing.respcondition.at(-1).conditionvar.and;
-  expect(varequal.map(textOf)).toEqual(keyOf('winners', 2));
+  expect(varequal.map(textOf).toSorted()).toEqual(keyOf('winners', 2));
   expect(varequal.length + not.length).toBe(labels.length);
 
   const shown = resprocessing.respcondition.flatMap(({ displayfeedback }: Xml) => displayfeedback?.linkrefid ?? []);
@@ -140,7 +189,7 @@ test("an own problem's variants take turns, and its names and values stay text",
 
   const [category, first] = parseXml(read('moodle.xml')).quiz.question;
   expect(category.category.text).toBe('$course$/top/Zablab/1. A//B <i>quiz<//i>');
-  expect(first.answer[0].text).toBe('&lt;i&gt;&amp;amp;]]&gt;');
+  expect(first.answer.map(({ text }: Xml) => text)).toContain('&lt;i&gt;&amp;amp;]]&gt;');
   expect(JSON.stringify(parseXml(read('figures/1-own-1.svg')))).toContain(NASTY);
 });
 

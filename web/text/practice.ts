@@ -12,6 +12,7 @@ export const PRACTICE_TEXT = {
   another: 'Another problem',
   more: 'More problems',
   right: 'That’s right.',
+  severalMistakes: 'More than one mistake gives that answer.',
   wrong: 'Not quite.',
   rule: 'The rule',
   marks: { can: 'Can.', cannot: 'Can’t.', missed: 'Missed.', extra: 'Ticked, but can’t.' },

@@ -76,7 +76,10 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
   try {
     const input = await readScenarioOrExperiment(file, terminal);
     const key = await findProblemKey(input, flags);
-    if (key?.isRun === false) return { file, json: key.json, failure: null };
+    if (key?.isRun === false) {
+      const failure = { summaries: key.failures, text: listSummaries(key.failures), command: '' };
+      return { file, json: key.json, failure: key.json.ok ? null : failure };
+    }
 
     const plan = planExperiment(input, flags, terminal);
     if (plan !== null) return await runExperimentFile({ ...suite, file, plan }, isExplained);

@@ -13,7 +13,8 @@ export const keyJson = z.strictObject({
 /** For a problem that isn't also run. */
 export const problemJson = z.strictObject({
   formatVersion: z.literal(1),
-  ok: z.literal(true),
+  /** False if a variant's own script fails. */
+  ok: z.boolean(),
   scenario: z.string(),
   file: z.string(),
   /** The first variant's key. */

@@ -1,7 +1,7 @@
 /** One problem: its text and choices beside its figure, before and after the answer. */
 import { useEffect, useRef, useState, type FormEvent, type MouseEvent, type ReactElement } from 'react';
 import { KIND_SUMMARIES } from '../../../src/practice/kinds.ts';
-import { findMisconception, isRight, type Problem } from '../../../src/practice/problem.ts';
+import { isRight, listMisconceptions, type Problem } from '../../../src/practice/problem.ts';
 import { takeFocus } from '../../browser/focus.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { BackLink } from '../../site/BackLink.tsx';
@@ -113,16 +113,24 @@ function ignoreSecondClick(event: MouseEvent): void {
 function headlineOf(problem: Problem, { phase, ticks }: Attempt): string {
   if (phase === 'revealed') return PRACTICE_TEXT.rule;
   if (isRight(problem, ticks)) return PRACTICE_TEXT.right;
-  return `${PRACTICE_TEXT.wrong} ${findMisconception(problem, ticks)?.title ?? ''}`.trim();
+
+  const [first, second] = listMisconceptions(problem, ticks);
+  if (first === undefined) return PRACTICE_TEXT.wrong;
+  return `${PRACTICE_TEXT.wrong} ${second === undefined ? first.title : PRACTICE_TEXT.severalMistakes}`;
 }
 
 function Feedback({ problem, attempt }: { readonly problem: Problem; readonly attempt: Attempt }): ReactElement {
-  const misconception = attempt.phase === 'checked' ? findMisconception(problem, attempt.ticks) : null;
+  const misconceptions = attempt.phase === 'checked' ? listMisconceptions(problem, attempt.ticks) : [];
   const [lesson] = KIND_SUMMARIES[problem.kind].lessons;
 
   return (
     <>
-      {misconception !== null && <p>{smartQuotes(misconception.text)}</p>}
+      {misconceptions.map(({ rule, title, text }) => (
+        <p key={rule}>
+          {misconceptions.length > 1 && <b>{smartQuotes(title)} </b>}
+          {smartQuotes(text)}
+        </p>
+      ))}
       <p>
         {smartQuotes(problem.rule)}{' '}
         <a className="link" href={lessonAddress(lesson)}>

@@ -13,24 +13,26 @@ const CELL_STYLES: Readonly<Record<Cell['look'], string>> = {
   strong: 'border: 3px solid #000; font-weight: bold;',
 };
 
-const CELL_STYLE = 'padding: 1px 6px; text-align: center;';
+const PADDING = 'padding: 1px 6px;';
 
 /** In pixels. A character's width is generous, because the font is the viewer's. */
 const SVG = { character: 8.4, padding: 16, gap: 4, row: 30, font: 14 };
 
+/** Cells inherit what they can from the table, and blank ones have no style, because an LMS limits a question's length. */
 export function drawTable({ caption, head, rows }: Grid): Markup {
-  const heading = (text: string, scope: string, colspan = 1): Markup =>
-    element(
-      'th',
-      { scope, colspan, style: `${CELL_STYLE}${scope === 'col' ? ' border-bottom: 1px solid #888;' : ''}` },
-      text,
-    );
-  const data = ({ text, span, look }: Cell): Markup =>
-    element('td', { colspan: span, style: `${CELL_STYLE} white-space: nowrap; ${CELL_STYLES[look]}`.trim() }, text);
+  const spanOf = (span: number): { colspan?: number } => (span === 1 ? {} : { colspan: span });
+  const heading = (text: string, scope: string, span = 1): Markup => {
+    const style = scope === 'col' ? `${PADDING} border-bottom: 1px solid #888;` : PADDING;
+    return element('th', { scope, ...spanOf(span), style }, text);
+  };
+  const data = ({ text, span, look }: Cell): Markup => {
+    const style = text === '' ? {} : { style: `${PADDING} ${CELL_STYLES[look]}`.trim() };
+    return element('td', { ...spanOf(span), ...style }, text);
+  };
 
   return element(
     'table',
-    { style: 'border-collapse: separate; border-spacing: 3px;' },
+    { style: 'border-collapse: separate; border-spacing: 3px; text-align: center; white-space: nowrap;' },
     tag('caption', caption),
     tag(
       'thead',

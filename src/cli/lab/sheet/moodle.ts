@@ -31,7 +31,7 @@ function writeQuestion({ name, text, feedback, answers }: PoolItem): Markup {
     writeHtml('generalfeedback', feedback),
     tag('defaultgrade', '1'),
     tag('single', 'false'),
-    tag('shuffleanswers', 'false'),
+    tag('shuffleanswers', 'true'),
     tag('answernumbering', 'none'),
     ...written,
   ]);

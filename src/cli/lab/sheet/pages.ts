@@ -5,7 +5,7 @@ import type { Problem } from '../../../practice/problem.ts';
 import { explainChoice } from './answers.ts';
 import { drawTable } from './figure.ts';
 import { element, join, tag, type Markup } from './markup.ts';
-import type { Question } from './questions.ts';
+import type { Question, Variant } from './questions.ts';
 
 const STYLE = `
 @page { margin: 12mm }
@@ -86,16 +86,14 @@ function describeSecret(secret: string): Markup {
   return tag('p', 'Secret: ', tag('code', secret), '. Pass it as --secret to make the same sheet again.');
 }
 
-function listProblems(questions: readonly Question[], seed: number): { title: string; problem: Problem }[] {
-  return questions.flatMap(({ title, variants }) =>
-    variants.filter((variant) => variant.seed === seed).map(({ problem }) => ({ title, problem })),
-  );
+function listProblems(questions: readonly Question[], seed: number): Variant[] {
+  return questions.flatMap(({ variants }) => variants.filter((variant) => variant.seed === seed));
 }
 
 /** A label may have commas of its own. */
 function listRightTicks({ choices }: Problem): string {
   const labels = choices.filter(({ can }) => can).map(({ label }) => (label.includes(',') ? `(${label})` : label));
-  return labels.join(', ') || 'None';
+  return labels.join(', ');
 }
 
 /** Another version may set other problems for the same seeds. */

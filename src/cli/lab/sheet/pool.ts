@@ -1,5 +1,8 @@
 /** The quiz pool that both Moodle and Canvas get: a group of variants for each question. */
 
+import { makeDraws } from '../../../practice/draws.ts';
+import { InputError } from '../../../scenario/input-error.ts';
+import { wholeFileLocation } from '../../io/scenario-input.ts';
 import { explainChoice } from './answers.ts';
 import { drawTable } from './figure.ts';
 import { join, tag } from './markup.ts';
@@ -19,31 +22,38 @@ export interface PoolGroup {
   readonly items: readonly PoolItem[];
 }
 
-/** `site` is the web UI's address; null if students can't reach one. */
+/** Canvas replaces a text of over 16,384 characters with an error message. Its converter may add a few. */
+const TEXT_LENGTH_MAX = 16_000;
+
+/** `site` is the web UI's address; null if students can't reach one. Throws InputError. */
 export function buildPool(questions: readonly Question[], site: string | null): PoolGroup[] {
   return questions.map((question) => ({
     title: question.title,
-    items: listDistinct(question).map((variant) => buildItem(question.title, variant, site)),
+    items: listDistinct(question).map((variant) => buildItem(variant, site)),
   }));
 }
 
-/** "None of these" makes ticking everything wrong even if everything can happen, and costs points in Canvas. */
-function buildItem(title: string, { seed, problem }: Variant, site: string | null): PoolItem {
+/** The choices are shuffled, because in their own order, the right ones tend to be at one end. */
+function buildItem({ seed, title, problem }: Variant, site: string | null): PoolItem {
   const { heading, setup, question, figure, rule, choices } = problem;
-  const answers = choices.map((choice) => ({
-    text: join(choice.label).source,
-    isRight: choice.can,
-    feedback: explainChoice(choice, site).source,
-  }));
+  const name = `${title} (variant ${seed})`;
 
-  const isNone = choices.every(({ can }) => !can);
-  const none = { text: 'None of these', isRight: isNone, feedback: isNone ? 'None of them can.' : 'At least one can.' };
+  const text = join(
+    tag('p', `${heading} ${setup}`),
+    drawTable(figure),
+    tag('p', tag('b', question), ' Tick all that can.'),
+  ).source;
+  if (text.length > TEXT_LENGTH_MAX) {
+    const message = `its table is too long for a question in Canvas. Use fewer lines, or shorter names and values.`;
+    throw new InputError(wholeFileLocation(name), message);
+  }
 
-  return {
-    name: `${title} (variant ${seed})`,
-    text: join(tag('p', `${heading} ${setup}`), drawTable(figure), tag('p', tag('b', question), ' Tick all that can.'))
-      .source,
-    feedback: tag('p', rule).source,
-    answers: [...answers, none],
-  };
+  const answers = makeDraws(`${name} ${text}`)
+    .shuffle(choices)
+    .map((choice) => ({
+      text: join(choice.label).source,
+      isRight: choice.can,
+      feedback: explainChoice(choice, site).source,
+    }));
+  return { name, text, feedback: tag('p', rule).source, answers };
 }

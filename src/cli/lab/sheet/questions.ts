@@ -6,16 +6,18 @@ import { joinWithAnd } from '../../../base/english.ts';
 import { makeDraws } from '../../../practice/draws.ts';
 import { generateProblem } from '../../../practice/generate.ts';
 import { findKind, KIND_SUMMARIES } from '../../../practice/kinds.ts';
-import { readProblemVariants } from '../../../practice/own-problem.ts';
+import { readProblemVariants, type ProblemVariant } from '../../../practice/own-problem.ts';
+import { judgeOwnRun } from '../../../practice/own-run.ts';
 import type { Problem } from '../../../practice/problem.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { PROBLEM_KINDS } from '../../../scenario/problem-kinds.ts';
-import { formatWarning } from '../../../simulation/warnings/warning.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from '../../io/scenario-input.ts';
 import type { Terminal } from '../../io/terminal.ts';
 
 export interface Variant {
   readonly seed: number;
+  /** Like its question's, but an own problem's name may have variables. */
+  readonly title: string;
   readonly problem: Problem;
 }
 
@@ -36,6 +38,8 @@ export interface SheetRequest {
   readonly secret: string;
 }
 
+type TitledProblem = Omit<Variant, 'seed'>;
+
 /** With more, Moodle has no share of the points for each right choice. */
 const CHOICES_MAX = 20;
 
@@ -48,13 +52,19 @@ export async function setQuestions({ sources, seeds, secret }: SheetRequest, ter
     const salt = repeats === 0 ? secret : `${secret} ${repeats}`;
 
     const kind = findKind(source);
-    const { title, problemAt } =
+    const problemAt =
       kind === null
         ? await readOwnProblem(source, salt, terminal)
-        : { title: KIND_SUMMARIES[kind].title, problemAt: (seed: number) => generateProblem(kind, seed, salt) };
+        : (seed: number) => ({ title: KIND_SUMMARIES[kind].title, problem: generateProblem(kind, seed, salt) });
 
-    const variants = seeds.map((seed) => ({ seed, problem: problemAt(seed) }));
-    questions.push({ source, title: `${i + 1}. ${title}`, slug: `${i + 1}-${kind ?? 'own'}`, variants });
+    const problems = seeds.map((seed) => ({ seed, ...problemAt(seed) }));
+    const variants = problems.map((each) => ({ ...each, title: `${i + 1}. ${each.title}` }));
+    questions.push({
+      source,
+      title: `${i + 1}. ${nameQuestion(problems)}`,
+      slug: `${i + 1}-${kind ?? 'own'}`,
+      variants,
+    });
   }
   return questions;
 }
@@ -64,12 +74,18 @@ export function listDistinct({ variants }: Question): Variant[] {
   return variants.filter((variant) => variants.find(({ problem }) => problem === variant.problem) === variant);
 }
 
+/** Returns the variants' title if they share one, and otherwise their kind's. */
+function nameQuestion([first, ...others]: readonly TitledProblem[]): string {
+  assert(first !== undefined, 'a question has a variant');
+  return others.every(({ title }) => title === first.title) ? first.title : KIND_SUMMARIES[first.problem.kind].title;
+}
+
 /** Consecutive seeds go through all the variants before one repeats. A secret shuffles them. */
 async function readOwnProblem(
   source: string,
   salt: string,
   terminal: Terminal,
-): Promise<{ readonly title: string; readonly problemAt: (seed: number) => Problem }> {
+): Promise<(seed: number) => TitledProblem> {
   if (source !== '-' && !existsSync(source)) {
     throw new InputError(
       wholeFileLocation(source),
@@ -79,22 +95,27 @@ async function readOwnProblem(
 
   const { text, file } = await readScenarioOrExperiment(source, terminal);
   const written = readProblemVariants(text, file);
-  for (const warning of new Set(written.flatMap(({ warnings }) => warnings.map(formatWarning)))) {
-    terminal.err(`${warning}\n`);
-  }
-
-  if (written.some(({ problem }) => problem.choices.length > CHOICES_MAX)) {
-    throw new InputError(
-      wholeFileLocation(file),
-      `a sheet's problem can have at most ${CHOICES_MAX} choices. Shorten the logs.`,
-    );
-  }
+  for (const variant of written) checkVariant(variant);
 
   const variants = salt === '' ? written : makeDraws(salt).shuffle(written);
-  const variantAt = (seed: number): (typeof written)[number] => {
+  return (seed) => {
     const variant = variants[(seed + variants.length - 1) % variants.length];
     assert(variant !== undefined, 'a problem has a variant');
-    return variant;
+    return { title: variant.scenario.document.name, problem: variant.problem };
   };
-  return { title: variantAt(1).scenario.document.name, problemAt: (seed) => variantAt(seed).problem };
+}
+
+function checkVariant({ scenario, problem: { choices } }: ProblemVariant): void {
+  const refuse = (message: string): InputError => new InputError(wholeFileLocation(scenario.file), message);
+
+  if (choices.length > CHOICES_MAX) {
+    throw refuse(`a sheet's problem can have at most ${CHOICES_MAX} choices. Shorten the logs.`);
+  }
+
+  if (choices.every(({ can }) => !can)) {
+    throw refuse("none of this problem's choices can happen, but a quiz needs a right one. Change the logs.");
+  }
+
+  const [failure] = judgeOwnRun(scenario).failures;
+  if (failure !== undefined) throw refuse(`in this problem's own run, ${failure}. \`zablab run\` says why.`);
 }
