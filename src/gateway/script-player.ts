@@ -10,10 +10,9 @@ import { assert } from '../base/assert.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
 import { awaitsSessions, countAttempts, findFaultAwaitingSessions } from '../simulation/conditions/first-sessions.ts';
 import { awaitsShutdown } from '../simulation/conditions/shutdown.ts';
-import { endsWait, type WaitScope } from '../simulation/conditions/stale-beliefs.ts';
+import { endsWait, mayEndWait, type WaitScope } from '../simulation/conditions/stale-beliefs.ts';
 import type { LiveScript } from '../simulation/live-script.ts';
 import { describeAwaitedState } from '../simulation/mismatches.ts';
 import { findAppWithoutSession } from '../simulation/parse-line.ts';
@@ -125,7 +124,7 @@ async function waitForCondition(
   const { ensemble } = gateway;
   const holds = (): boolean => endsWait(ensemble, condition, scope);
   const isMet =
-    holds() || (await waitForEvent(gateway, () => mayHoldAfter(ensemble.world.record, condition) && holds(), options));
+    holds() || (await waitForEvent(gateway, () => mayEndWait(ensemble.world.record, condition, scope) && holds(), options));
   return isMet ? null : describeAwaitedState(ensemble, condition, scope);
 }
 

@@ -117,6 +117,7 @@ export class ProgramClient implements Client {
 
   open(): void {
     if (this.state === 'CONNECTING' && this.session === NO_SESSION && !this.#isClosing) return;
+    this.#runtime.heldRequests.flush(this.node);
     this.#endSession();
     this.#isClosing = false;
     this.#isOpening = isUp(this.#runtime.ensemble.world, this.node);

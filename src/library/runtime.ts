@@ -43,6 +43,7 @@ import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 import { ClientCalls } from './client-calls.ts';
 import type { ViolationRecord } from './errors.ts';
 import type { TimedFault, FaultSource } from './faults.ts';
+import { HeldRequests } from './held-requests.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 import { TestWarnings } from './test-warnings.ts';
 import { VirtualTimerQueue } from './timers.ts';
@@ -96,6 +97,7 @@ export class ProgramRuntime {
   simulation: ScenarioSimulation;
   readonly timers: VirtualTimerQueue;
   readonly calls: ClientCalls = new ClientCalls(this);
+  readonly heldRequests = new HeldRequests();
   /** About the test's own programs. */
   readonly warnings = new Set<string>();
   readonly testWarnings: TestWarnings;
@@ -261,22 +263,30 @@ export class ProgramRuntime {
     operation: Submission,
     onAnswer: (error: ErrorCode) => void = () => undefined,
   ): Promise<ZooKeeperReply> {
-    const call = this.ensemble.world.events + 1;
     return new Promise((resolve, reject) => {
-      this.#calls.set(call, {
-        node,
-        isSequence: isSequence(operation),
-        onAnswer: (answer) => {
+      const send = (): boolean =>
+        this.#send(node, operation, (answer) => {
           onAnswer(answer.error);
           resolve(answer);
-        },
-      });
-      if (this.enter({ type: 'invoke', node, call, operation }).some(({ applied }) => applied)) {
-        return this.#rejectIfTimeStalls(reject);
-      }
-      // No process exists to send the request, so it certainly had no effect.
-      this.#answer(call, { error: 'CONNECTIONLOSS', result: null, output: [] });
+        });
+
+      const isClosing = operation.op === 'closeSession';
+      if (isClosing) this.heldRequests.flush(node);
+
+      const isHeld = !isClosing && this.heldRequests.hold(this.ensemble, node, send);
+      if (isHeld || send()) this.#rejectIfTimeStalls(reject);
     });
+  }
+
+  /** Returns false if the request has its answer already. */
+  #send(node: number, operation: Submission, onAnswer: PendingCall['onAnswer']): boolean {
+    const call = this.ensemble.world.events + 1;
+    this.#calls.set(call, { node, isSequence: isSequence(operation), onAnswer });
+    if (this.enter({ type: 'invoke', node, call, operation }).some(({ applied }) => applied)) return true;
+
+    // No process exists to send the request, so it certainly had no effect.
+    this.#answer(call, { error: 'CONNECTIONLOSS', result: null, output: [] });
+    return false;
   }
 
   /**
@@ -379,6 +389,9 @@ export class ProgramRuntime {
 
   /** Advances to the next moment at which a program has something to do or a wait ends. */
   #advanceToNextWakeup(): void {
+    this.heldRequests.sendReady(this.ensemble);
+    if (this.#isStirred) return;
+
     const ready = this.#waits.find(({ isDone }) => this.violation !== null || isDone());
     if (ready !== undefined) return this.#endWait(ready, this.violation === null);
 
@@ -401,6 +414,7 @@ export class ProgramRuntime {
     const isSomethingToDo = (): boolean =>
       this.#isStirred ||
       this.#heard.length > 0 ||
+      this.heldRequests.hasReady(this.ensemble) ||
       this.violation !== null ||
       this.#starting.some((node) => this.#isConnected(node)) ||
       this.#waits.some(({ isDone }) => isDone());
@@ -526,6 +540,7 @@ export class ProgramRuntime {
   #end(node: number): void {
     this.#starting = this.#starting.filter((starting) => starting !== node);
     this.timers.end(node);
+    this.heldRequests.drop(node);
     this.calls.handlers.delete(node);
     for (const [call, { node: caller }] of this.#calls) if (caller === node) this.#calls.delete(call);
   }

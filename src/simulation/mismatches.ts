@@ -1,7 +1,6 @@
 /** Says what a line expected and what happened instead. Call these at the moment when it fails. */
 
 import { withNamedPaths } from '../actions/named-paths.ts';
-import { joinFirstFew } from '../base/english.ts';
 import { truncateText } from '../base/text.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
@@ -9,8 +8,8 @@ import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { RESULT_NAMES } from '../scenario/result-match.ts';
 import { timeSpanText } from '../text/time.ts';
 import { describeActualState } from './conditions/actual-state.ts';
-import { conditionHolds, readCondition } from './conditions/evaluate-condition.ts';
-import { listUnawareProcesses, type WaitScope } from './conditions/stale-beliefs.ts';
+import { readCondition } from './conditions/evaluate-condition.ts';
+import { describeStaleBelief, type WaitScope } from './conditions/stale-beliefs.ts';
 import { scriptStateOf } from './driver.ts';
 
 export function quoteResult(text: string): string {
@@ -58,8 +57,5 @@ export function describeStillUnmet(
 
 /** Says what keeps a wait from ending. */
 export function describeAwaitedState(ensemble: Ensemble, condition: Condition, scope: WaitScope): string {
-  const unaware = conditionHolds(ensemble, condition, scope) ? listUnawareProcesses(ensemble, condition, scope) : [];
-  if (unaware.length === 0) return describeActualState(ensemble, condition, scope.bindings);
-
-  return `${joinFirstFew(unaware)} ${unaware.length === 1 ? "hasn't" : "haven't"} noticed a fault yet`;
+  return describeStaleBelief(ensemble, condition, scope) ?? describeActualState(ensemble, condition, scope.bindings);
 }

@@ -18,7 +18,7 @@ import { copyExpectationState, unperformedLineResult, updateExpectations, type E
 import { measureReadings } from './readings.ts';
 import type { RecordingEnd } from './recording-file.ts';
 import { checkRunGuard } from './run-guard.ts';
-import { findSettledEnd } from './settling/settled-end.ts';
+import { findSettledEnd, isChaotic } from './settling/settled-end.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import type { Copyable } from './timeline.ts';
 
@@ -107,8 +107,9 @@ function settleAtEnd(scenario: Scenario, { checker, outcome, measurements }: Che
   if (checker.violations.length > 0) return;
 
   const { endsAt, isUncertain } = findSettledEnd({ scenario, ensemble, traced, endsAt: now });
+  const refusesBeliefs = !isChaotic(ensemble);
   if (endsAt === now) {
-    outcome.settling = { endsAt: defaultEndOf(outcome), isUncertain, figures: null };
+    outcome.settling = { endsAt: defaultEndOf(outcome), isUncertain, refusesBeliefs, figures: null };
     return;
   }
 
@@ -116,7 +117,7 @@ function settleAtEnd(scenario: Scenario, { checker, outcome, measurements }: Che
     measurements: currentMeasurements(measurements, ensemble, now),
     readings: measureReadings(outcome.readings, ensemble, now),
   };
-  outcome.settling = { endsAt, isUncertain, figures };
+  outcome.settling = { endsAt, isUncertain, refusesBeliefs, figures };
 }
 
 function endOf(outcome: ExpectationState, hasPendingWork: boolean, { recorded, throughUs }: RequestedEnd): number {

@@ -18,6 +18,7 @@ import { scriptStateOf } from './driver.ts';
 import { describeUnfinishedWait } from './mismatches.ts';
 import { formatNoteMatch } from './note-match.ts';
 import {
+  describeFinalBelief,
   expectedViolations,
   evaluateStateExpectation,
   evaluateThreshold,
@@ -145,7 +146,13 @@ function decide(
   if (condition === null) return made(text, false, "this isn't a valid condition");
 
   const now = evaluateStateExpectation(ensemble, condition, text, place);
-  return 'before' in expectation ? withDeadline(now, expectation.before, outcome.heldAt[i] ?? null) : now;
+  if ('before' in expectation) return withDeadline(now, expectation.before, outcome.heldAt[i] ?? null);
+
+  const belief = 'state' in expectation ? describeFinalBelief(outcome, ensemble, condition) : null;
+  if (belief === null) return now;
+
+  const mismatch = `It holds at the end only because ${belief}. To ask what a process believes, use a "check" line`;
+  return { ...now, ok: false, found: belief, mismatch };
 }
 
 function withDeadline(atEnd: ExpectationResult, deadline: number, heldAt: number | null): ExpectationResult {

@@ -1,137 +1,115 @@
 /**
- * A process that hasn't noticed a fault still believes that it serves, leads, or is connected. A wait doesn't accept a
- * belief that was already wrong when it began. It does accept one that arises while it waits, because scripts use that
- * to catch a process in a mistake.
+ * A process that hasn't noticed a fault still believes in its role or its connection. A condition rests on such a
+ * belief if it wouldn't hold once the process had noticed.
+ *
+ * A wait doesn't accept a belief that was already wrong when it began. It does accept one that arises while it waits,
+ * because scripts use that to catch a process in a mistake.
  */
 
-import { sessionRecordOf } from '../../actions/script-memory.ts';
-import { establishedLeader, type NameBindings } from '../../actions/server-ref.ts';
-import { isServing } from '../../actions/server-states.ts';
-import { findSession } from '../../actions/session-record.ts';
-import { peek } from '../../base/parts.ts';
-import type { LinkId } from '../../base/step.ts';
+import type { NameBindings } from '../../actions/server-ref.ts';
+import { joinFirstFew } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { serverAt } from '../../ensemble/views.ts';
-import { linkOf } from '../../kernel/link-index.ts';
-import { nodeOf } from '../../kernel/node-index.ts';
-import type { Condition } from '../../scenario/condition.ts';
-import { trackerInCharge } from '../../zookeeper/server/session-tracker.ts';
-import { clientFacts, clientNameAt, clientsInCondition } from './client-state.ts';
+import { isRunning } from '../../ensemble/health.ts';
+import type { EventRecord } from '../../kernel/world.ts';
+import { affirmed, CLIENT_STATES, type Condition } from '../../scenario/condition.ts';
+import { clientNameAt, clientsInCondition } from './client-state.ts';
 import {
   conditionHolds,
-  isInState,
+  isAboutBeliefs,
+  mayHoldAfter,
   meaningOf,
-  serversOf,
   subjectsOf,
   type ConditionScope,
 } from './evaluate-condition.ts';
-import { isIntact, listWorkingServers } from './working-servers.ts';
+import { listContacts, listWrongClients, listWrongServers, type Belief, type Contact } from './wrong-beliefs.ts';
 
 export interface WaitScope extends ConditionScope {
-  /** The IDs of the beliefs that were wrong when the wait began. */
-  readonly staleBeliefs: readonly string[];
-}
-
-interface Belief {
-  readonly holder: string;
-  /** A new process, epoch, or connection has another ID. */
-  readonly id: string;
+  /** The beliefs that were wrong when the wait began. */
+  readonly staleBeliefs: readonly Belief[];
 }
 
 /** Returns the `staleBeliefs` of a wait that begins now. */
-export function listStaleBeliefs(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): string[] {
-  return listWrongBeliefs(ensemble, meaningOf(ensemble, parsed, bindings), bindings).map(({ id }) => id);
+export function listStaleBeliefs(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): Belief[] {
+  return listBeliefs(ensemble, parsed, bindings, ({ isInDoubt }) => isInDoubt);
 }
 
 /** Whether the condition holds without any stale belief. */
 export function endsWait(ensemble: Ensemble, parsed: Condition, scope: WaitScope): boolean {
   if (!conditionHolds(ensemble, parsed, scope)) return false;
 
-  const unaware = listUnawareProcesses(ensemble, parsed, scope);
-  if (unaware.length === 0) return true;
-
-  const condition = meaningOf(ensemble, parsed, scope.bindings);
-  if (condition.is !== 'at-least') return false;
-
-  const subjects = subjectsOf(ensemble, condition, scope.bindings);
-  const counted = subjects.filter((node) => isInState(ensemble, node, condition.state));
-  return counted.length - unaware.length >= condition.count;
+  const aware = listStaleHolders(ensemble, parsed, scope);
+  return aware.length === 0 || conditionHolds(ensemble, parsed, { ...scope, aware });
 }
 
-/** Returns the names of the condition's servers or clients that still hold a stale belief. */
-export function listUnawareProcesses(
+/** Whether this event can end a wait. Any packet can prove a belief right. */
+export function mayEndWait(record: EventRecord, condition: Condition, { staleBeliefs }: WaitScope): boolean {
+  return staleBeliefs.length > 0 || mayHoldAfter(record, condition);
+}
+
+/** Says whose stale belief a waiting condition rests on; null if it doesn't hold, or holds anyway. */
+export function describeStaleBelief(ensemble: Ensemble, parsed: Condition, scope: WaitScope): string | null {
+  if (!conditionHolds(ensemble, parsed, scope)) return null;
+  return describeDependence(ensemble, parsed, scope, listStaleHolders(ensemble, parsed, scope));
+}
+
+/** Says whose wrong belief a final condition rests on; null if it doesn't hold, or holds anyway. */
+export function describeWrongBelief(ensemble: Ensemble, parsed: Condition, scope: ConditionScope): string | null {
+  if (!isAboutBeliefs(parsed) || !conditionHolds(ensemble, parsed, scope)) return null;
+
+  const wrong = listBeliefs(ensemble, parsed, scope.bindings, ({ isPaused }) => isPaused);
+  return describeDependence(ensemble, parsed, scope, listHolders(wrong));
+}
+
+function describeDependence(
   ensemble: Ensemble,
   parsed: Condition,
-  { staleBeliefs, bindings }: WaitScope,
-): string[] {
+  scope: ConditionScope,
+  holders: readonly string[],
+): string | null {
+  const needs = (aware: readonly string[]): boolean => !conditionHolds(ensemble, parsed, { ...scope, aware });
+  if (holders.length === 0 || !needs(holders)) return null;
+
+  // A count can rest on several processes together.
+  const decisive = holders.filter((holder) => needs([holder]));
+  const names = decisive.length > 0 ? decisive : holders;
+
+  const { world } = ensemble;
+  const isPaused = (name: string): boolean =>
+    world.nodes.some((node) => node.name === name && !isRunning(world, node.index));
+  const [is, has] = names.length === 1 ? ['is', "hasn't"] : ['are', "haven't"];
+  return `${joinFirstFew(names)} ${names.every(isPaused) ? `${is} paused` : `${has} noticed a fault yet`}`;
+}
+
+function listStaleHolders(ensemble: Ensemble, parsed: Condition, { staleBeliefs, bindings }: WaitScope): string[] {
   if (staleBeliefs.length === 0) return [];
 
-  const wrong = listWrongBeliefs(ensemble, meaningOf(ensemble, parsed, bindings), bindings);
-  return wrong.filter(({ id }) => staleBeliefs.includes(id)).map(({ holder }) => holder);
+  const current = new Set(listBeliefs(ensemble, parsed, bindings, () => true).map(({ id }) => id));
+  return listHolders(staleBeliefs.filter(({ id }) => current.has(id)));
 }
 
-function listWrongBeliefs(ensemble: Ensemble, condition: Condition, bindings: NameBindings): Belief[] {
-  switch (condition.is) {
-    case 'leader-elected': {
-      const leader = condition.not ? null : establishedLeader(ensemble);
-      return leader === null ? [] : listWrongServers(ensemble, [leader.node]);
-    }
-    case 'serving':
-      return condition.not ? [] : listWrongServers(ensemble, serversOf(ensemble, condition.servers, bindings));
-    case 'client':
-    case 'connected-to':
-      if (condition.is === 'client' && condition.state !== 'connected') return [];
-      return listWrongClients(ensemble, clientsInCondition(ensemble, condition.client, bindings));
-    case 'at-least': {
-      if (condition.state !== 'serving' && condition.state !== 'connected') return [];
-
-      const subjects = subjectsOf(ensemble, condition, bindings);
-      const counted = subjects.filter((node) => isInState(ensemble, node, condition.state));
-      if (condition.state === 'serving') return listWrongServers(ensemble, counted);
-
-      const names = counted.map((node) => clientNameAt(ensemble, node));
-      return listWrongClients(ensemble, names);
-    }
-    default:
-      return [];
-  }
+function listHolders(beliefs: readonly Belief[]): string[] {
+  return [...new Set(beliefs.map(({ holder }) => holder))];
 }
 
-function listWrongServers(ensemble: Ensemble, nodes: readonly number[]): Belief[] {
-  const { world } = ensemble;
-  const believers = nodes.map((node) => serverAt(ensemble, node)).filter((server) => isServing(ensemble, server));
-  if (believers.length === 0) return [];
+/** Returns the wrong beliefs that the condition could rest on, and those contacts of its clients that count. */
+function listBeliefs(
+  ensemble: Ensemble,
+  parsed: Condition,
+  bindings: NameBindings,
+  counts: (contact: Contact) => boolean,
+): Belief[] {
+  if (!isAboutBeliefs(parsed)) return [];
 
-  const working = listWorkingServers(ensemble);
-  return believers
-    .filter(({ node }) => !working.includes(node))
-    .map(({ name, node, refs }) => {
-      const { process } = peek(world.parts, nodeOf(world, node).part);
-      return { holder: name, id: `${name} ${process} ${peek(world.parts, refs.peer).currentEpoch}` };
-    });
+  const clients = findClients(ensemble, meaningOf(ensemble, affirmed(parsed), bindings), bindings);
+  if (clients === null) return listWrongServers(ensemble);
+
+  return [...listWrongClients(ensemble, clients), ...listContacts(ensemble, clients).filter(counts)];
 }
 
-function listWrongClients(ensemble: Ensemble, clients: readonly string[]): Belief[] {
-  const { world } = ensemble;
-  const working = listWorkingServers(ensemble);
-  const leadsToService = (link: LinkId): boolean =>
-    working.some((server) => linkOf(world, link)?.ends[1].node === server) && isIntact(world, link);
+/** Returns null if the condition is about servers. */
+function findClients(ensemble: Ensemble, condition: Condition, bindings: NameBindings): string[] | null {
+  if ('client' in condition) return clientsInCondition(ensemble, condition.client, bindings);
+  if (!('state' in condition) || !CLIENT_STATES.includes(condition.state)) return null;
 
-  return clients.flatMap((name) => {
-    const { links, sessions } = clientFacts(ensemble, name);
-    if (links.length === 0) return [];
-
-    const hasNoSession = sessions.length > 0 && sessions.every((session) => isEnding(ensemble, working, session));
-    return links.some(leadsToService) && !hasNoSession ? [] : { holder: name, id: `${name} ${links.join()}` };
-  });
-}
-
-function isEnding(ensemble: Ensemble, working: readonly number[], session: string): boolean {
-  const end = findSession(sessionRecordOf(ensemble.world), session)?.end ?? null;
-  if (end !== null) return true;
-
-  return working.some((node) => {
-    const tracker = trackerInCharge(ensemble.world.parts, serverAt(ensemble, node).refs, session);
-    return tracker !== null && (tracker.expiring.includes(session) || tracker.sessions.get(session)?.closing === true);
-  });
+  return subjectsOf(ensemble, condition, bindings).map((node) => clientNameAt(ensemble, node));
 }

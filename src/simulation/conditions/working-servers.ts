@@ -25,7 +25,10 @@ export function isTryingWrongServer(ensemble: Ensemble, { node, client }: Client
  * Returns the nodes of the read-only servers, and of each leader that's still connected to a quorum, with its learners.
  * Unlike `findWorkingQuorum`, it foresees a shutdown or a reset, and reads only what a real server reveals too.
  */
-export function listWorkingServers(ensemble: Ensemble): number[] {
+export function listWorkingServers(
+  ensemble: Ensemble,
+  isUsable = (link: LinkId): boolean => isIntact(ensemble.world, link),
+): number[] {
   const { world } = ensemble;
   const staying = ensemble.servers.filter(({ node }) => isRunning(world, node) && !isShuttingDown(world, node));
 
@@ -34,12 +37,12 @@ export function listWorkingServers(ensemble: Ensemble): number[] {
     if (readOnly) return server.node;
     if (state !== 'LEADING' || !serving) return [];
 
-    const members = staying.filter((each) => each === server || isLearnerOf(ensemble, each, server));
+    const members = staying.filter((each) => each === server || isLearnerOf(ensemble, each, server, isUsable));
     return isQuorum(ensemble, server, members) ? members.map(({ node }) => node) : [];
   });
 }
 
-function isLearnerOf({ world, spec }: Ensemble, { name, node, refs }: ServerHandle, leader: ServerHandle): boolean {
+function isLearnerOf({ world, spec }: Ensemble, { name, node, refs }: ServerHandle, leader: ServerHandle, isUsable: (link: LinkId) => boolean): boolean {
   const { state } = peek(world.parts, refs.peer);
   if (state !== 'FOLLOWING' && state !== 'OBSERVING') return false;
 
@@ -47,7 +50,7 @@ function isLearnerOf({ world, spec }: Ensemble, { name, node, refs }: ServerHand
   if (isReal) return canRoundTrip(world, node, leader.node);
 
   const { link } = peek(world.parts, refs.learner);
-  return link !== null && linkOf(world, link)?.ends[1].node === leader.node && isIntact(world, link);
+  return link !== null && linkOf(world, link)?.ends[1].node === leader.node && isUsable(link);
 }
 
 export function isIntact(world: World, id: LinkId): boolean {

@@ -8,12 +8,13 @@ import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
-import { conditionHolds, readCondition } from '../conditions/evaluate-condition.ts';
+import { conditionHolds, isAboutBeliefs, readCondition } from '../conditions/evaluate-condition.ts';
+import { describeWrongBelief } from '../conditions/stale-beliefs.ts';
 import { scriptStateOf } from '../driver.ts';
 import { formatNoteMatch, matchesNote } from '../note-match.ts';
 
 export interface FinalCondition {
-  readonly kind: 'state' | 'always' | 'trace';
+  readonly kind: 'state' | 'belief' | 'always' | 'trace';
   readonly text: string;
   readonly place: SourceLocation;
   /** Whether the run would pass if it ended now. It counts notes, so call it once for each event that has any. */
@@ -33,7 +34,10 @@ export function listFinalConditions(scenario: Scenario, traced: readonly number[
   const onState = (kind: 'state' | 'always', text: string, place: SourceLocation): FinalCondition[] => {
     const condition = parseLimit(text, scenario) === null ? parseCondition(text) : null;
     if (condition === null || !describesState(affirmed(condition))) return [];
-    return [{ kind, text, place, holds: kind === 'state' ? makeStateTest(condition) : makeAlwaysTest(condition) }];
+    if (kind === 'always') return [{ kind, text, place, holds: makeAlwaysTest(condition) }];
+
+    const state = { kind, text, place, holds: makeStateTest(condition) };
+    return isAboutBeliefs(condition) ? [state, { kind: 'belief', text, place, holds: makeBeliefTest(condition) }] : [state];
   };
 
   const inExpect = expect.flatMap((entry, i) => {
@@ -59,6 +63,11 @@ function describesState(condition: Condition): boolean {
 
 function makeStateTest(condition: Condition): FinalCondition['holds'] {
   return (ensemble) => conditionHolds(ensemble, condition, scriptStateOf(ensemble.world));
+}
+
+/** It changes when the process notices, even if the condition then holds for a better reason. */
+function makeBeliefTest(condition: Condition): FinalCondition['holds'] {
+  return (ensemble) => describeWrongBelief(ensemble, condition, scriptStateOf(ensemble.world)) === null;
 }
 
 function makeAlwaysTest(condition: Condition): FinalCondition['holds'] {

@@ -52,12 +52,15 @@ export function canSettle(scenario: Scenario, { outside, spec }: Ensemble): bool
   return !isStaged && !hasRealProcess && expect.length + eventually.length + always.length > 0;
 }
 
+export function isChaotic({ world }: Ensemble): boolean {
+  return chaosStateOf(peek(world.parts, world.driver).timer) !== null;
+}
+
 /** The run doesn't change. */
 export function findSettledEnd(run: EndingRun): SettledEnd {
   const { scenario, ensemble, traced } = run;
   const atOnce = { endsAt: run.endsAt, isUncertain: false };
-  const isChaotic = chaosStateOf(peek(ensemble.world.parts, ensemble.world.driver).timer) !== null;
-  if (isChaotic || listFinalConditions(scenario, traced).length === 0) return atOnce;
+  if (isChaotic(ensemble) || listFinalConditions(scenario, traced).length === 0) return atOnce;
   if (isSettled(ensemble, scenario.lines)) return atOnce;
 
   // Without its workloads, the copy is cheap, and nothing changes only because they continue.
@@ -125,7 +128,7 @@ function lookAhead(run: EndingRun, { stopsWorkloads }: { readonly stopsWorkloads
 
   // Busy clients and routine notes change things anyway, so that only counts if a timeout led to it.
   const changed = [...changedSince].flatMap(([{ kind, text }, since]) =>
-    (isBusy || kind === 'trace') && !followsTimeout(timeouts, since) ? [] : text,
+    ((isBusy && kind !== 'belief') || kind === 'trace') && !followsTimeout(timeouts, since) ? [] : text,
   );
   return { changed, endsAt: Math.min(lastChangeAt + DURATION_DEFAULTS.tailUs, reached), isUncertain };
 }

@@ -1,7 +1,4 @@
-/**
- * Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or a server
- * didn't count.
- */
+/** Warns about a condition that held only because a server hadn't loaded its tree, or didn't count. */
 
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
@@ -12,13 +9,11 @@ import { conditionHolds, readCondition } from '../conditions/evaluate-condition.
 import { hasTree } from '../conditions/readable-servers.ts';
 import { scriptStateOf } from '../driver.ts';
 import { leftOutServersWarning } from './left-out-servers.ts';
-import { pausedProcessWarning } from './paused-processes.ts';
 import type { RunWarning } from './warning.ts';
 
 export function misleadingPassWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
   return (
     unloadedTreeWarning(ensemble, written, place) ??
-    pausedProcessWarning(ensemble, written, place) ??
     leftOutServersWarning(ensemble, written, place)
   );
 }
