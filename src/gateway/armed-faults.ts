@@ -9,7 +9,7 @@ import { findAppName } from '../ensemble/real-clients.ts';
 import { matchesOperation, OPERATION_NAMES } from '../ensemble/request-pattern.ts';
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { armRule, dropFiredRules, type ArmedRules } from '../simulation/warnings/script-account.ts';
+import { armRule, dropFiredRules, type ArmedRules } from '../simulation/warnings/armed-faults.ts';
 import { describeUnfiredRule } from '../simulation/warnings/unfired-faults.ts';
 import { watchRequests } from './client-requests.ts';
 import { controlError, parseControlInput } from './control-input.ts';

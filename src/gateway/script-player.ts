@@ -124,7 +124,8 @@ async function waitForCondition(
   const { ensemble } = gateway;
   const holds = (): boolean => endsWait(ensemble, condition, scope);
   const isMet =
-    holds() || (await waitForEvent(gateway, () => mayEndWait(ensemble.world.record, condition, scope) && holds(), options));
+    holds() ||
+    (await waitForEvent(gateway, () => mayEndWait(ensemble.world.record, condition, scope) && holds(), options));
   return isMet ? null : describeAwaitedState(ensemble, condition, scope);
 }
 

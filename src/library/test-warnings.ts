@@ -50,6 +50,7 @@ export class TestWarnings {
   readonly #test: RunningTest;
   readonly #source: string;
   readonly #own: TestWarning[] = [];
+  readonly #optional: Action[] = [];
   /** The scenario's failures that didn't fail the test; null until it has ended. */
   #verdict: readonly TestWarning[] | null;
   /** How many of the script's results came before any drawn fault, and have been judged. */
@@ -73,6 +74,7 @@ export class TestWarnings {
     this.printer = forked.printer;
     this.drawn.push(...forked.drawn);
     this.#own.push(...forked.#own);
+    this.#optional.push(...forked.#optional);
     this.#verdict = forked.#verdict;
     this.#firstDisturbedLine = forked.#firstDisturbedLine;
     this.#judgedLines = forked.#judgedLines;
@@ -127,7 +129,7 @@ export class TestWarnings {
   /** Returns the drawn actions, except for those that still wait for a packet or a disk's operation. */
   listEffectiveDrawn(): Action[] {
     const { unfired } = this.#test.simulation.monitor.outcome.account;
-    const waiting = [...unfired.map(({ action }) => action), ...this.#waitingOnDisks];
+    const waiting: Action[] = [...unfired.map(({ action }) => action), ...this.#waitingOnDisks];
     return this.drawn.filter((action) => !waiting.includes(action));
   }
 
@@ -159,7 +161,17 @@ export class TestWarnings {
   endTest(): void {
     this.#verdict ??= this.#judge();
     this.printNew();
-    if (this.drawn.length === 0) this.#print(this.#listPrinted(true));
+    if (this.drawn.length > 0) return;
+
+    const atEnd = this.#listPrinted(true);
+    const unfired = atEnd.filter(({ kind, place }) => kind === 'never-fired' && place.line === 0);
+    for (const { text } of unfired) this.#test.fail('scenario', `${text}. If that's intended, add "optional: true"`);
+    this.#print(atEnd.filter((warning) => !unfired.includes(warning)));
+  }
+
+  /** Call this for the actions of a test's fault that says `optional`. */
+  excuse(actions: readonly Action[]): void {
+    this.#optional.push(...actions);
   }
 
   list(): RunWarning[] {
@@ -236,10 +248,13 @@ export class TestWarnings {
 
   #listRunWarnings(isOver: boolean): RunWarning[] {
     const { run, simulation } = this.#test;
-    const drawnRules = simulation.monitor.outcome.account.unfired.filter(({ action }) => this.drawn.includes(action));
-    const aboutDrawn = drawnRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
+    const excusedRules = simulation.monitor.outcome.account.unfired.filter(
+      ({ action }) => this.drawn.includes(action) || this.#optional.includes(action),
+    );
+    const excusedTexts = excusedRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
 
-    const isExcused = (warning: RunWarning): boolean => aboutDrawn.includes(warning.text) || this.#isPreempted(warning);
+    const isExcused = (warning: RunWarning): boolean =>
+      excusedTexts.includes(warning.text) || this.#isPreempted(warning);
     return listWarnings(run, simulation, isOver).filter(
       (warning) => !(IDLE_FAULT_KINDS.includes(warning.kind) && isExcused(warning)),
     );

@@ -342,7 +342,16 @@ function checkNamesInCondition(parsed: Condition, scope: Scope): void {
   if (problem !== null) fail(scope, problem);
   if ('client' in condition) checkClients(condition.client, scope);
   if ('path' in condition && condition.path.startsWith('$')) checkPathName(condition.path, scope);
+  if ('path' in condition) checkSlashes(condition.path, scope);
   checkOperands(condition, scope);
+}
+
+/** No znode has such a path, so a check of its absence would always pass. */
+function checkSlashes(path: string, scope: Scope): void {
+  const meant = path.replaceAll(/\/+/g, '/').replace(/(?<=.)\/$/, '');
+  if (meant === path) return;
+
+  fail(scope, `a znode's path can't end in a slash, or have two in a row, but got "${path}"`, { swap: [path, meant] });
 }
 
 /** A real client can also be named by its address, its session, or an ephemeral znode. */

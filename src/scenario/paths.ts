@@ -2,13 +2,15 @@
 
 import { isPathPattern } from '../actions/path-pattern.ts';
 import { zxidText } from '../base/zxid.ts';
+import { matchesPath } from '../ensemble/request-pattern.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
 import { withClientName } from '../zookeeper/client/workload.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
 import { ancestorsOf } from '../zookeeper/server/tree/path.ts';
 import type { ScenarioDocument } from './document.ts';
-import type { ScriptLine } from './parse-scenario.ts';
+import type { Scenario, ScriptLine } from './parse-scenario.ts';
+import { runsPrograms } from './programs/client-programs.ts';
 
 interface Creation {
   readonly path: string;
@@ -43,10 +45,29 @@ export function pathNamesIn(lines: readonly ScriptLine[]): string[] {
 }
 
 /** Whether the run starts with an empty tree, and `scenarioPaths` lists all that's added to it. */
-export function isTreeScripted({ ensemble }: ScenarioDocument, lines: readonly ScriptLine[]): boolean {
-  const startsFromData =
-    typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
-  return !startsFromData && !lines.some(mayCreateAnyPath);
+export function isTreeScripted(document: ScenarioDocument, lines: readonly ScriptLine[]): boolean {
+  return !startsFromData(document) && !lines.some(mayCreateAnyPath);
+}
+
+function startsFromData({ ensemble }: ScenarioDocument): boolean {
+  return typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
+}
+
+/** Whether anything in the scenario could create the znode. When in doubt, it's true. */
+export function mayCreate({ document, lines }: Scenario, path: string): boolean {
+  if (startsFromData(document) || runsPrograms(document)) return true;
+
+  const commands = lines.flatMap((line) => (line.verb === 'workload' ? (line.value.do ?? []) : []));
+  const inWorkloads = commands.filter((command) => command.includes('create')).flatMap(listPathsInCommand);
+  const patterns = [...scenarioPaths(document, lines), ...inWorkloads].map((each) =>
+    each.replaceAll(/\$\{?[\w-]+\}?/g, '*'),
+  );
+  return patterns.some((pattern) => matchesPath(pattern, path));
+}
+
+/** Each ends in `*`, because it may be sequential, or continue after a space. */
+function listPathsInCommand(command: string): string[] {
+  return (command.match(/\/[^\s"';]*/g) ?? []).map((path) => `${path}*`);
 }
 
 /**

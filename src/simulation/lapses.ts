@@ -5,12 +5,16 @@
 
 import { notesOf } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { endingOf } from '../measurements/requests.ts';
+import { endingOf, requestKey } from '../measurements/requests.ts';
+import type { MeasurementState } from '../measurements/state.ts';
 import type { CommittedHistory } from '../properties/ghost/applied-history.ts';
 import { itemAt } from '../properties/ghost/chunked-list.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
+import { mayCreate } from '../scenario/paths.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
+import { isWorkloadCall } from '../zookeeper/client/workload.ts';
 import { bodyOf, type TxnBody } from '../zookeeper/server/tree/txn-body.ts';
+import { scriptStateOf } from './driver.ts';
 import { expectedViolations, type ExpectationResult, type ExpectationState } from './outcome.ts';
 import { findMissingParent, findWrittenZnode, type Reply } from './warnings/missing-parents.ts';
 import { listUnfiredFaults } from './warnings/unfired-faults.ts';
@@ -41,30 +45,43 @@ export function unfiredFaultResults(
   });
 }
 
-/** Fails a line whose write has just found its znode missing. Call it before the expectations forget the call. */
+/**
+ * Fails a line whose write has just found its znode missing. Call it before the measurements and the expectations
+ * forget the call.
+ */
 export function checkSetupWrites(
-  outcome: ExpectationState,
-  { lines }: Scenario,
+  { outcome, measurements }: { readonly outcome: ExpectationState; readonly measurements: MeasurementState },
+  scenario: Scenario,
   ensemble: Ensemble,
   committed: CommittedHistory,
 ): void {
-  const hasHadFault = outcome.oldEpoch !== null;
-  if (outcome.excusesLapses || hasHadFault || outcome.calls.size === 0) return;
+  if (outcome.excusesLapses) return;
 
   for (const note of notesOf(ensemble.world.record)) {
     if (note.type !== 'client-returned' && note.type !== 'client-sequence-done') continue;
-
-    const { error } = endingOf(note, true);
-    const line = error === 'NONODE' ? lines[outcome.calls.get(note.call) ?? -1] : undefined;
-    if (line === undefined || !isUncheckedReply(line, note)) continue;
+    if (endingOf(note, true).error !== 'NONODE') continue;
 
     const path = findWrittenZnode(ensemble, note);
-    if (path === null || hasExisted(committed, path)) continue;
+    if (path === null) continue;
 
-    const parent = findMissingParent(ensemble, lines, line, note);
+    const line = isWorkloadCall(note.call)
+      ? findWorkloadLine(scenario, ensemble, measurements, note)
+      : findUncheckedLine(scenario, outcome, note);
+    if (line === undefined) continue;
+
+    // A fault can keep a create from succeeding, and a workload can overtake it.
+    const isWorkload = line.verb === 'workload';
+    const mayBeLate = isWorkload || outcome.oldEpoch !== null;
+    const hasOtherClients = outcome.lastEntry > 0 || ensemble.outside !== null;
+    if (mayBeLate && (hasOtherClients || mayCreate(scenario, path))) continue;
+
+    const isKnown = isWorkload && outcome.decided.some(({ ok, place }) => !ok && place === line.place);
+    if (isKnown || hasExisted(committed, path)) continue;
+
+    const parent = isWorkload ? null : findMissingParent(ensemble, scenario.lines, line, note);
     const found = `got NONODE, because ${parent?.reason ?? `${path} doesn't exist`}`;
     const advice = {
-      text: parent?.advice ?? 'Create it first, or add "expect: NONODE"',
+      text: parent?.advice ?? (isWorkload ? 'Create it first' : 'Create it first, or add "expect: NONODE"'),
       lines: (parent?.added ?? []).map((text) => lineBefore(line, text)),
     };
     outcome.decided.push(lapseResult(line, found, advice));
@@ -80,9 +97,27 @@ function lapseResult(
 }
 
 /** A sequence's requests have its call's ID too, but only its end is the line's reply. */
-function isUncheckedReply(line: ScriptLine, { type }: Reply): boolean {
-  if (line.verb !== 'operation' || line.expect !== undefined) return false;
-  return isSequence(line.operation) === (type === 'client-sequence-done');
+function findUncheckedLine({ lines }: Scenario, { calls }: ExpectationState, reply: Reply): ScriptLine | undefined {
+  const line = lines[calls.get(reply.call) ?? -1];
+  if (line?.verb !== 'operation' || line.expect !== undefined) return undefined;
+  return isSequence(line.operation) === (reply.type === 'client-sequence-done') ? line : undefined;
+}
+
+/** Returns the latest line that gave the request's workload its commands. */
+function findWorkloadLine(
+  { lines }: Scenario,
+  { world }: Ensemble,
+  { waiting }: MeasurementState,
+  reply: Reply,
+): ScriptLine | undefined {
+  const request = waiting.get(requestKey(world.record.node, reply.call));
+  if (request === undefined || request.isSequence !== (reply.type === 'client-sequence-done')) return undefined;
+
+  return lines.slice(0, scriptStateOf(world).line + 1).findLast((line) => {
+    if (line.verb !== 'workload' || line.value.do === undefined) return false;
+    const { as, clients } = line.value;
+    return as === undefined ? clients.includes(request.workload) : as === request.workload;
+  });
 }
 
 function hasExisted(committed: CommittedHistory, path: string): boolean {

@@ -60,8 +60,10 @@ export function makeScenarioChecker(
     measurements,
     onEvent: (ensemble) => {
       observeEvent(checker, ensemble);
-      if (ensemble.world.record.notes.length > 0) recordMeasurements(measurements, ensemble.world, checker);
-      checkSetupWrites(outcome, scenario, ensemble, checker.state.ghost.committed);
+      if (ensemble.world.record.notes.length > 0) {
+        checkSetupWrites({ outcome, measurements }, scenario, ensemble, checker.state.ghost.committed);
+        recordMeasurements(measurements, ensemble.world, checker);
+      }
       updateExpectations(outcome, scenario, ensemble, measurements);
       compareWithSavedRun(outcome, end, ensemble);
       checkRunGuard(scenario, ensemble.world.events);

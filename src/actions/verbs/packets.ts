@@ -55,7 +55,7 @@ export const PACKET_COUNT_FIELDS = {
   ),
   optional: optionalField(
     BOOLEAN_SHAPE,
-    "In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does.",
+    "Lets the run pass if no packet matches, and leaves out the warning if a new session's does.",
   ),
 } as const;
 
@@ -64,7 +64,7 @@ const SELECTOR = {
   fields: {
     type: optionalField(
       { is: 'text', names: 'packet' },
-      'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type.',
+      'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them.',
     ),
     from: optionalField(ENDPOINT_SHAPE, 'The sender. Defaults to any.'),
     to: optionalField(ENDPOINT_SHAPE, 'The receiver. Defaults to any one, so write followers to affect each of them.'),
@@ -166,8 +166,12 @@ function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext)
     by = 0,
   } = selector;
   const parsed = zxid === undefined ? null : parseZxid(zxid);
+
+  // A pattern for requests skips pings unless it names them, even if it's empty.
+  const isFault = verb !== 'release' && verb !== 'deliver';
+  const skipsPings = isFault && (type === 'OP' || type === 'REPLY') && scene.ensemble.spec.faultsCountPings !== true;
   const ways = requestMatches(selector, scene).flatMap((request) =>
-    matchingDirections(selector, scene).map((way) => ({ ...way, ...request })),
+    matchingDirections(selector, scene).map((way) => ({ ...way, ...(skipsPings && { content: {} }), ...request })),
   );
   return ways.map((way) => {
     const match: MessageMatch = {

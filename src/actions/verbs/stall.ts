@@ -32,7 +32,7 @@ export const stallVerb = defineActionVerb({
       onlyLiving: optionalField(BOOLEAN_SHAPE, "Doesn't stall threads that start later."),
       optional: optionalField(
         BOOLEAN_SHAPE,
-        "Accepts a process that can't have this thread, which is otherwise refused.",
+        'Lets the run pass if the process never has this thread during the stall.',
       ),
     },
   },

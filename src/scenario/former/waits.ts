@@ -34,6 +34,7 @@ export function selectRefusedBeliefs<Belief extends { readonly about: string }>(
 }
 
 function asksForService(condition: Condition): boolean {
-  if (condition.is === 'client' || condition.is === 'at-least') return ['serving', 'connected'].includes(condition.state);
+  if (condition.is === 'client' || condition.is === 'at-least')
+    return ['serving', 'connected'].includes(condition.state);
   return condition.is === 'leader-elected' || condition.is === 'serving' || condition.is === 'connected-to';
 }

@@ -42,7 +42,12 @@ export function listWorkingServers(
   });
 }
 
-function isLearnerOf({ world, spec }: Ensemble, { name, node, refs }: ServerHandle, leader: ServerHandle, isUsable: (link: LinkId) => boolean): boolean {
+function isLearnerOf(
+  { world, spec }: Ensemble,
+  { name, node, refs }: ServerHandle,
+  leader: ServerHandle,
+  isUsable: (link: LinkId) => boolean,
+): boolean {
   const { state } = peek(world.parts, refs.peer);
   if (state !== 'FOLLOWING' && state !== 'OBSERVING') return false;
 

@@ -37,7 +37,9 @@ export function listFinalConditions(scenario: Scenario, traced: readonly number[
     if (kind === 'always') return [{ kind, text, place, holds: makeAlwaysTest(condition) }];
 
     const state = { kind, text, place, holds: makeStateTest(condition) };
-    return isAboutBeliefs(condition) ? [state, { kind: 'belief', text, place, holds: makeBeliefTest(condition) }] : [state];
+    return isAboutBeliefs(condition)
+      ? [state, { kind: 'belief', text, place, holds: makeBeliefTest(condition) }]
+      : [state];
   };
 
   const inExpect = expect.flatMap((entry, i) => {

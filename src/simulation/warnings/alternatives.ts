@@ -1,6 +1,5 @@
 /** Warns about a list after an operation's `expect` that passed, but checks less than it seems to. */
 
-import { compareText } from '../../base/text.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnExpectedResult, RESULT_NAMES, statFieldIn } from '../../scenario/result-match.ts';
 import type { ExpectationResult } from '../outcome.ts';
@@ -10,7 +9,6 @@ import type { RunWarning } from './warning.ts';
 type OperationLine = Extract<ScriptLine, { readonly verb: 'operation' }>;
 
 const ANY_ONE = 'a list after "expect" allows any one of its items';
-const LISTINGS = ['getChildren', 'getChildren2', 'getEphemerals'];
 
 export function alternativeWarnings({ lines }: Scenario, decided: readonly ExpectationResult[]): RunWarning[] {
   const passed = new Set(decided.flatMap(({ ok, place }) => (ok ? place : [])));
@@ -38,7 +36,7 @@ function describeMisspelledItem({ expect = [], operation }: OperationLine): stri
   return null;
 }
 
-function describeSplitResult({ expect = [], operation }: OperationLine): string | null {
+function describeSplitResult({ expect = [] }: OperationLine): string | null {
   const details = expect.filter((item) => !RESULT_NAMES.includes(item));
   if (details.length > 0 && expect.includes('ok')) {
     return `${ANY_ONE}, and "ok" allows every success, so "${details[0]}" checks nothing`;
@@ -48,7 +46,5 @@ function describeSplitResult({ expect = [], operation }: OperationLine): string 
     return `${ANY_ONE}, so only one of them had to hold. To check each, give it its own line`;
   }
 
-  const areSingleNames = details.length > 1 && details.every((item) => /^[^,=]+$/.test(item));
-  if (!LISTINGS.includes(operation.op) || !areSingleNames) return null;
-  return `${ANY_ONE}. To expect them all, write "${details.toSorted(compareText).join(', ')}" in quotes`;
+  return null;
 }

@@ -1,4 +1,4 @@
-/** Warnings about background activity or a timeout that outlasts the run. */
+/** Warnings about a workload or a timeout that outlasts the run. */
 
 import { formatDuration } from '../../base/duration.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -55,5 +55,5 @@ function finalWaitUs({ account: { previous }, quietSince, faultsEndAt }: Expecta
 }
 
 function isEndless({ line }: EnteredLine): boolean {
-  return line.verb === 'chaos' || (line.verb === 'workload' && line.value.rate !== 0 && line.value.for === undefined);
+  return line.verb === 'workload' && line.value.rate !== 0 && line.value.for === undefined;
 }

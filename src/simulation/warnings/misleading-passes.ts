@@ -12,10 +12,7 @@ import { leftOutServersWarning } from './left-out-servers.ts';
 import type { RunWarning } from './warning.ts';
 
 export function misleadingPassWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
-  return (
-    unloadedTreeWarning(ensemble, written, place) ??
-    leftOutServersWarning(ensemble, written, place)
-  );
+  return unloadedTreeWarning(ensemble, written, place) ?? leftOutServersWarning(ensemble, written, place);
 }
 
 function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {

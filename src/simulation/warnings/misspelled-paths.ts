@@ -15,25 +15,6 @@ import type { RunWarning } from './warning.ts';
 const LENGTH_MIN = 5;
 
 export function misspelledPathWarnings(scenario: Scenario): RunWarning[] {
-  return [...finalSlashWarnings(scenario), ...nearPathWarnings(scenario)];
-}
-
-function finalSlashWarnings(scenario: Scenario): RunWarning[] {
-  return listWrittenConditions(scenario).flatMap(({ text, place }) => {
-    const parsed = /\S\/(?: |$)/.test(text) ? parseCondition(text) : null;
-    const condition = parsed && affirmed(parsed);
-    if (condition === null || !('path' in condition) || !/.\/$/.test(condition.path)) return [];
-
-    const meant = condition.path.replace(/(?<=.)\/+$/, '');
-    return {
-      kind: 'misread',
-      text: `a znode's path never ends in a slash, so "${text}" tests nothing. Did you mean ${meant}?`,
-      place,
-    };
-  });
-}
-
-function nearPathWarnings(scenario: Scenario): RunWarning[] {
   const { document, lines } = scenario;
   if (runsPrograms(document) || !isTreeScripted(document, lines)) return [];
 
@@ -61,7 +42,7 @@ function nearPathWarnings(scenario: Scenario): RunWarning[] {
 }
 
 function findUncheckedPath(text: string): string | null {
-  const parsed = / (?:received|missing) /.test(text) ? parseCondition(text) : null;
+  const parsed = / (?:received|missing|exist) /.test(text) ? parseCondition(text) : null;
   const condition = parsed && affirmed(parsed);
   return condition?.is === 'received' || condition?.is === 'node' ? condition.path : null;
 }

@@ -18,6 +18,7 @@ import type { World } from '../../kernel/world.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { canConnect } from '../conditions/first-sessions.ts';
+import { isOptional } from './armed-faults.ts';
 import { waitForClients } from './client-warnings.ts';
 import { lineBefore, type RunWarning } from './warning.ts';
 
@@ -73,7 +74,7 @@ export function watchFault(
   line: ScriptLine,
   { action }: ActionNote,
 ): FaultWatch {
-  if (action.type !== 'message-rule' || action.action === 'reset' || valueAt(line, ['value', 'optional']) === true) {
+  if (action.type !== 'message-rule' || action.action === 'reset' || isOptional(line)) {
     return watch;
   }
 
@@ -184,23 +185,9 @@ function readSentPacket({ world, clients }: Ensemble, isCounted: boolean, { bloc
   return { ...cargo, link: link.id, ends: link.ends.map(({ node }) => node), newcomer };
 }
 
-function describeMiscount(
-  ensemble: Ensemble,
-  fault: Fault,
-  { txn, operation, ends, newcomer }: SentPacket,
-): RunWarning | null {
+function describeMiscount(ensemble: Ensemble, fault: Fault, { txn, ends, newcomer }: SentPacket): RunWarning | null {
   const { line, precedesRequest, members, committed } = fault;
   if (valueAt(line, ['value', 'zxid']) !== undefined) return null;
-
-  // A fault without a type may be meant to block its connection with any packet.
-  if (
-    operation?.op === 'ping' &&
-    valueAt(line, ['value', 'type']) !== undefined &&
-    valueAt(line, ['value', 'op']) === undefined
-  ) {
-    const text = `"${line.text}" was used up by a client's ping. To skip pings, add "client", "op", or "path", as in "op: write"`;
-    return { kind: 'misread', text, place: line.place };
-  }
 
   const isLeftOver = txn !== undefined && txn.zxid <= committed && ends.every((node) => members.includes(node));
   if (!isLeftOver && newcomer !== undefined) {

@@ -1,18 +1,14 @@
 /** Follows a run, and keeps account of what its script's lines really did. It's copied with the world. */
 
-import { faultEffectOf } from '../../actions/action-effect.ts';
-import type { Action } from '../../actions/action.ts';
 import { affectedNodes } from '../../actions/line.ts';
 import { exitNoteOf, notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { chooseRemedy } from '../../actions/remedy.ts';
 import { joinFirstFew } from '../../base/english.ts';
-import { peek } from '../../base/parts.ts';
 import { kindOf, type ExitReason } from '../../base/step.ts';
 import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
-import { findPackets } from '../../kernel/network-faults.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { World } from '../../kernel/world.ts';
 import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
@@ -28,6 +24,7 @@ import { canConnect } from '../conditions/first-sessions.ts';
 import { followsWaitForServers, scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
+import { armRule, dropFiredRules, followNearMisses, type ArmedRules } from './armed-faults.ts';
 import { blockedRequestWarning, causesClientTimeout } from './blocked-requests.ts';
 import {
   withoutOldTimeout,
@@ -45,7 +42,6 @@ import { followMoveLines, followMoves, type PendingMove } from './missed-moves.t
 import { findMissingParent } from './missing-parents.ts';
 import { misspelledPathWarnings } from './misspelled-paths.ts';
 import { followFaults, NO_FAULTS_WATCHED, watchFault, type FaultWatch } from './misspent-faults.ts';
-import { addNearMiss, NO_NEAR_MISSES, type NearMisses } from './near-misses.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
@@ -53,7 +49,6 @@ import { releaseDifferenceWarning } from './release-differences.ts';
 import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
 import { isTimeoutSign, shortChaosWarning } from './short-chaos.ts';
 import { silentHostWarning } from './silent-hosts.ts';
-import { explainUnmatchable } from './unmatchable-faults.ts';
 import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
 import { lineBefore, NO_PLACE, type RunWarning } from './warning.ts';
 
@@ -63,32 +58,14 @@ export interface EnteredLine {
   readonly acted: readonly ActionNote[];
 }
 
-/** A fault that waits for a matching packet. */
-export interface ArmedRule {
-  readonly id: number;
-  readonly times: number;
-  /** Null for a fault from outside the script. */
-  readonly line: ScriptLine | null;
-  readonly action: Action;
-  /** Rules with the same source stand for one fault, so it's enough that one of them fires. */
-  readonly source: ScriptLine | string;
-  readonly isCleared: boolean;
-  /** Why no packet can match any rule of that source, and what to write. */
-  readonly flaw: string | null;
-  readonly nearMisses: NearMisses;
-  /** A later line that changed nothing. It may have been meant to cause the packet. */
-  readonly idleLine?: ScriptLine;
-}
-
 /** Every field is replaced instead of changed, so a shallow copy is independent. */
-export interface ScriptAccount {
+export interface ScriptAccount extends ArmedRules {
   readonly misread: readonly RunWarning[];
   script: ScriptState | null;
   current: EnteredLine | null;
   previous: EnteredLine | null;
   /** The workload lines that ran at the same moment as the latest one. */
   workloads: readonly EnteredLine[];
-  unfired: readonly ArmedRule[];
   faults: FaultWatch;
   warnings: readonly RunWarning[];
   startedPrograms: readonly number[];
@@ -104,8 +81,6 @@ export interface ScriptAccount {
   /** The servers that exited without being asked to, and haven't been started since. */
   exits: readonly { readonly node: number; readonly reason: ExitReason }[];
 }
-
-export type ArmedRules = Pick<ScriptAccount, 'unfired'>;
 
 const QUOTE_LENGTH_MAX = 120;
 /** Verbs that a script uses to change a state. Others, such as `calm` or `link`, are often written just in case. */
@@ -430,57 +405,4 @@ function onBackgroundReply(
     place: valueAt(document, path) === undefined ? NO_PLACE : placeOf(path),
     explains: note.error,
   });
-}
-
-export function armRule(account: ArmedRules, world: World, action: Action, line: ScriptLine | null): void {
-  if (action.type !== 'message-rule' || valueAt(line, ['value', 'optional']) === true) return;
-  const { parts, network, record } = world;
-  const id = peek(parts, network).nextRule - 1;
-
-  // One line's rules differ only in their ends.
-  const match = { ...action.match, from: null, to: null, content: { ...action.match.content, client: null } };
-  const source = line ?? JSON.stringify([record.at, action.action, match]);
-
-  const mayMatch = account.unfired.some((rule) => rule.source === source && rule.flaw === null);
-  const flaw = mayMatch ? null : explainUnmatchable(world, action.match);
-  const earlier = account.unfired.map((rule) => (rule.source === source && flaw === null ? { ...rule, flaw } : rule));
-  account.unfired = [
-    ...earlier,
-    { id, times: action.times, line, action, source, isCleared: false, flaw, nearMisses: NO_NEAR_MISSES },
-  ];
-}
-
-/** Records the packets that a fault almost matched. Nobody wrote a hunt's lines, so they need no advice. */
-function followNearMisses(account: ArmedRules, world: World): void {
-  account.unfired = account.unfired.map((rule) => {
-    const { action, line, isCleared } = rule;
-    if (action.type !== 'message-rule' || line === null || line.place.line === 0 || isCleared) return rule;
-
-    const nearMisses = addNearMiss(rule.nearMisses, world, action.match);
-    return nearMisses === rule.nearMisses ? rule : { ...rule, nearMisses };
-  });
-}
-
-export function dropFiredRules(account: ArmedRules, world: World): void {
-  const { parts, network, record } = world;
-  const { rules } = peek(parts, network);
-  const isUntouched = ({ id, times }: ArmedRule): boolean =>
-    rules.some((rule) => rule.id === id && rule.times === times);
-  const changed = account.unfired.filter(
-    (rule) => !rule.isCleared && (!isUntouched(rule) || hasTakenOver(world, rule)),
-  );
-  if (changed.length === 0) return;
-
-  const isCleared = notesOf(record).some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'heal');
-  account.unfired = isCleared
-    ? account.unfired.map((rule) => (changed.includes(rule) ? { ...rule, isCleared } : rule))
-    : account.unfired.filter(({ source }) => !changed.some((rule) => rule.source === source));
-}
-
-/** Whether a hold now has a packet that a shorter one has just caught. */
-function hasTakenOver(world: World, { id, action }: ArmedRule): boolean {
-  if (action.type !== 'message-rule' || action.action !== 'hold') return false;
-  if (!notesOf(world.record).some(({ type }) => type === 'packet-caught')) return false;
-
-  return findPackets(world, action.match).some(({ entry }) => entry.heldBy === id);
 }

@@ -1,11 +1,12 @@
-/** Says why a fault on packets never fired. */
+/** Says why a fault never fired. */
 
 import { actionToScriptLine } from '../../actions/line.ts';
+import { threadNameOf } from '../../ensemble/thread-names.ts';
 import type { World } from '../../kernel/world.ts';
 import { formatInlineValue } from '../../scenario/inline-value.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import type { ArmedRule, ArmedRules } from './armed-faults.ts';
 import { describeNearMisses } from './near-misses.ts';
-import type { ArmedRule, ArmedRules } from './script-account.ts';
 import { adviseOnUnfired } from './unmatchable-faults.ts';
 
 interface UnfiredFault {
@@ -43,6 +44,17 @@ export function describeUnfiredRule(rule: ArmedRule, world: World): string {
 }
 
 function describeReason({ action, isCleared, flaw }: ArmedRule): string {
-  const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
-  return flaw ?? `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
+  const ending = isCleared ? ' before it was cleared' : '';
+  switch (action.type) {
+    case 'message-rule':
+      return flaw ?? `nothing${action.skip > 0 ? ' beyond "skip"' : ''} matched it${ending}`;
+    case 'disk': {
+      const op = action.faults.failing?.op;
+      return `the disk had no ${op === 'any' ? 'operation' : op} to do${ending}`;
+    }
+    case 'stall': {
+      const key = action.key === undefined ? '' : ` with the key ${action.key}`;
+      return `there was no ${threadNameOf(action.kind)}${key} while it lasted`;
+    }
+  }
 }
