@@ -12,6 +12,7 @@ import { startLineTrial } from '../../src/simulation/line-results.ts';
 import { buildRunResult } from '../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
+import { refuseUnfinishableScript } from '../../src/simulation/unfinishable-scripts.ts';
 import type { EditedRun, EditorRequest, EditorResult, ScenarioCheckResult, ScenarioError } from '../protocol/assist.ts';
 import { listOtherErrors } from '../../src/simulation/other-errors.ts';
 import { SCRIPT_FILE } from '../../src/programs/files.ts';
@@ -109,6 +110,8 @@ function check(edited: EditedRun, continues: boolean): TrialResult {
 
 function startTrial(edited: EditedRun): Trial['advance'] {
   const run = openRun(parseScenario(edited.text, 'scenario'), optionsOf(edited));
+  refuseUnfinishableScript(run);
+
   const scriptLines = run.scenario.lines.map(({ place }) => place.line);
   const advance = startLineTrial(run);
 

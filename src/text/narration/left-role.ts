@@ -21,6 +21,7 @@ const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
   'sync-failed': 'synchronization failed',
   'config-older': "it hasn't activated its leader's configuration",
   disk: 'its disk failed',
+  'disk-full': 'its disk is full',
   'processor-failed': 'a request processor crashed',
   'counter-exhausted': 'the zxid counter has rolled over',
   reconfigured: 'a reconfiguration changed its role or its leader',

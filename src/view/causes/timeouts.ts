@@ -48,6 +48,7 @@ const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
   'no-quorum-port': null,
   'sync-failed': null,
   disk: null,
+  'disk-full': null,
   'processor-failed': null,
   'counter-exhausted': null,
   reconfigured: null,

@@ -262,6 +262,7 @@ export type LeaveReason =
   | 'oversized-snapshot'
   | 'sync-failed'
   | 'disk'
+  | 'disk-full'
   | 'processor-failed'
   | 'counter-exhausted'
   | 'reconfigured'

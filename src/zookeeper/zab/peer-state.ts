@@ -9,8 +9,16 @@ import { LEARNER, makeLearnerState, makeSyncThreadState, SYNC_THREAD } from './l
 
 export const QUORUM_PEER_PART = makePartKind<QuorumPeerState>('quorum-peer', {
   copy: copyPeer,
-  // `adopting` and `isPurging` follow from the threads' states.
-  skip: ['incarnation', 'quorumVerifier', 'lastSeenQuorumVerifier', 'reconfigFlag', 'adopting', 'isPurging'],
+  // `adopting` and `isPurging` follow from the threads' states, and `diskFailures` only affects timing.
+  skip: [
+    'incarnation',
+    'quorumVerifier',
+    'lastSeenQuorumVerifier',
+    'reconfigFlag',
+    'adopting',
+    'isPurging',
+    'diskFailures',
+  ],
   essence: withMembers,
 });
 
@@ -40,6 +48,7 @@ function copyPeer(part: QuorumPeerState): QuorumPeerState {
     reconfigFlag: part.reconfigFlag,
     adopting: part.adopting,
     isPurging: part.isPurging,
+    diskFailures: part.diskFailures,
   };
 }
 
@@ -65,6 +74,7 @@ export function makeQuorumPeer(): QuorumPeerState {
     reconfigFlag: false,
     adopting: null,
     isPurging: false,
+    diskFailures: 0,
   };
 }
 

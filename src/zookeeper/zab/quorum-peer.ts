@@ -15,6 +15,7 @@ import { makeLeaderState, releaseHandlers } from './leader-state.ts';
 import { beginLeading, stepLeader } from './leader.ts';
 import { makeLearnerState, makeSyncThreadState } from './learner-state.ts';
 import { beginFollowing, beginObserving, stepLearner } from './learner.ts';
+import type { ServerState } from './packet.ts';
 import { makeQuorumPeer } from './peer-state.ts';
 import { startPurgeTask } from './purge-task.ts';
 import { isParticipant, loadConfig } from './quorum-config.ts';
@@ -23,6 +24,13 @@ import { isFailedSnapshotSync, lastLoggedZxid, loadDatabase } from './recovery.t
 import { beginStandalone, stepStandalone } from './standalone.ts';
 import { QUORUM_PEER } from './thread-kinds.ts';
 import { setZabState } from './zab-state.ts';
+
+/**
+ * A real learner that can't write to its disk rejoins hundreds of times a second, for as long as that lasts. The
+ * attempts are all alike, so the model makes only the first ones at that pace.
+ */
+const QUICK_REJOINS_MAX = 20;
+const SLOW_REJOIN_US = 1_000_000;
 
 /** Starts the process with empty memory. The election begins once the database is loaded. */
 export function bootQuorumPeer(ctx: ZabContext): void {
@@ -156,26 +164,28 @@ function takeNamedRole(ctx: ZabContext): boolean {
   return true;
 }
 
-/**
- * QuorumPeer.updateServerState. An observer first waits a random time, so that not all observers return at once
- * (ELEC-40).
- */
+/** QuorumPeer.updateServerState. */
 function onRoleEnded(ctx: ZabContext): void {
   const { state, stopping } = peek(ctx.parts, ctx.refs.peer);
   if (stopping) return exit(ctx, 'stopped');
   if (takeNamedRole(ctx)) return;
 
   enterLooking(ctx);
+  const delayUs = electionDelayUs(ctx, state);
+  own(ctx.parts, ctx.refs.peer).stage = delayUs === null ? 'looking' : 'delay';
+  if (delayUs === null) ctx.effects.push({ type: 'continue', item: { type: 'look' } });
+  else ctx.thread.blockedOn = { on: 'sleep', until: ctx.now + delayUs };
+}
+
+/** Returns how long the server waits before it looks for a leader again; null if it doesn't. */
+function electionDelayUs(ctx: ZabContext, formerState: ServerState): number | null {
+  const { diskFailures } = peek(ctx.parts, ctx.refs.peer);
+  if (formerState !== 'LEADING' && diskFailures >= QUICK_REJOINS_MAX) return SLOW_REJOIN_US;
+
+  // ELEC-40: an observer waits a random time, so that not all observers return at once.
   const { observerElectionDelayUs } = ctx.config;
-  const peer = own(ctx.parts, ctx.refs.peer);
-  peer.stage = 'looking';
-  if (state === 'OBSERVING' && observerElectionDelayUs > 0) {
-    peer.stage = 'delay';
-    ctx.thread.blockedOn = {
-      on: 'sleep',
-      until: ctx.now + ctx.draw('observer-election-delay', observerElectionDelayUs),
-    };
-  } else ctx.effects.push({ type: 'continue', item: { type: 'look' } });
+  if (formerState !== 'OBSERVING' || observerElectionDelayUs <= 0) return null;
+  return ctx.draw('observer-election-delay', observerElectionDelayUs);
 }
 
 function exit(ctx: ZabContext, reason: ExitReason): void {
