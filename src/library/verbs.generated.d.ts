@@ -33,7 +33,7 @@ export interface Verbs {
     readonly for?: Duration;
     /** Doesn't stall threads that start later. */
     readonly onlyLiving?: boolean;
-    /** Accepts a process that can't have this thread, which is otherwise refused. */
+    /** Lets the run pass if the process never has this thread during the stall. */
     readonly optional?: boolean;
   };
   /** Resumes stalled threads. In YAML: `unstall: { server: s1, thread: SyncThread }` */
@@ -76,6 +76,8 @@ export interface Verbs {
     readonly fail?: 'append' | 'fsync' | 'create' | 'rename' | 'truncate' | 'delete' | 'any' | 'none';
     /** With fail, how many operations fail. Defaults to 1. */
     readonly times?: number | (string & {});
+    /** With fail, lets the run pass if no operation fails. */
+    readonly optional?: boolean;
   };
   /** Corrupts the last record of a file. Use log or snapshot for the newest file of that kind. In YAML: `tear-tail: { server: s1, file: log.1 }` */
   readonly 'tear-tail': {
@@ -112,7 +114,7 @@ export interface Verbs {
   };
   /** Drops packets for good, which can't happen on a real TCP connection, so even a correct server may violate an invariant. For realistic loss, use `resend`, `link`, or `network`. In YAML: `drop: { type: PROPOSAL, to: s1 }` */
   readonly drop: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -136,7 +138,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -147,7 +149,7 @@ export interface Verbs {
   };
   /** Holds packets, and everything behind them on the connection, until they are released. In YAML: `hold: { type: COMMIT, to: s1 }` */
   readonly hold: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -171,7 +173,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -182,7 +184,7 @@ export interface Verbs {
   };
   /** Releases held packets. In YAML: `release: { type: COMMIT, to: s1 }` */
   readonly release: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -206,7 +208,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -217,7 +219,7 @@ export interface Verbs {
   };
   /** Delivers in-flight packets immediately, along with everything ahead of them on the connection. In YAML: `deliver: { type: COMMIT, to: s1 }` */
   readonly deliver: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -241,7 +243,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -252,7 +254,7 @@ export interface Verbs {
   };
   /** Delivers packets twice, which can't happen on a real TCP connection. In YAML: `duplicate: { type: NOTIFICATION, to: s1 }` */
   readonly duplicate: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -276,7 +278,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -287,7 +289,7 @@ export interface Verbs {
   };
   /** Delays packets. For packets already in flight, the delay counts from now. In YAML: `delay: { type: ACK, by: 200ms }` */
   readonly delay: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -311,7 +313,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
     /** Affects packets that are already in flight instead of future ones. */
     readonly inFlight?: boolean;
@@ -334,7 +336,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
   };
   /** Breaks the connection when a client sends the next matching request, so that the server never gets it. In YAML: `lose-request: { client: alice, op: create }` */
@@ -349,7 +351,7 @@ export interface Verbs {
     readonly skip?: number | (string & {});
     /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
-    /** In a scenario's script, lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
+    /** Lets the run pass if no packet matches, and leaves out the warning if a new session's does. */
     readonly optional?: boolean;
   };
   /** Waits for a length of time. In YAML: `wait: 2s` */

@@ -101,7 +101,7 @@ test('a check after a drawn fault only warns, and each warning is printed once, 
   expect(printed).toHaveLength(5);
 });
 
-test('only the end of a forSeeds test reports a fault of its own that never fired', async () => {
+test('only the end of a forSeeds test fails for a fault of its own that never fired', async () => {
   const body = async (sim: Simulation): Promise<void> => {
     let isDone = false;
     sim.eventually('at last', () => isDone, 30_000);
@@ -114,8 +114,12 @@ test('only the end of a forSeeds test reports a fault of its own that never fire
   await body(simulate());
   expect(printed).toEqual([]);
 
-  await forSeeds(2, { faults: [] }, body);
-  expect(printed).toEqual([expect.stringContaining('never fired')]);
+  await expect(forSeeds(2, { faults: [] }, body)).rejects.toThrow('never fired');
+  await forSeeds(1, { faults: [] }, async (sim) => {
+    sim.fault({ disk: { server: 's1', fail: 'truncate', optional: true } });
+    await sim.advance(100);
+  });
+  expect(printed).toEqual([]);
 });
 
 test('forSeeds plays on until each `eventually` holds, or to its deadline', async () => {

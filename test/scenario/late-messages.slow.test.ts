@@ -243,7 +243,7 @@ test.for<[string, string[], string, string | null]>([
     null,
   ],
   ['a short delay', ['{ delay: { type: COMMIT, to: s1, by: 5ms }, for: 3s }', 'start: bob'], LATE_BOB, null],
-  ['a ping', ['delay: { type: REPLY, to: alice, by: 1s }', 'wait: 4s'], '', "used up by a client's ping"],
+  ['a ping', ['delay: { type: REPLY, to: alice, by: 1s }', 'wait: 4s'], '', 'never fired'],
   [
     'a fault after its write',
     ['alice: create /x', 'wait: 1s', 'hold: { type: COMMIT, write: /x }'],

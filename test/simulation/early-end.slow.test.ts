@@ -86,7 +86,7 @@ test.for<[string, string, string[]]>([
   ["the run's own end", `${EPHEMERAL}\nuntil: 3s`, ['kill: ann']],
   ['a deadline', 'expect: [{ state: /e exists on all, before: 2s }]', ['kill: ann']],
   ['an expectation that may miss', 'expect: [{ may-miss: /e exists on all }]', ['kill: ann']],
-  ['a condition that holds again', 'expect: [s1 serving]', ['pause: leader']],
+  ['a condition that holds again', 'expect: [/p exists on leader]', ['pause: leader']],
   ['a measurement', 'expect: [s2 has packets_received below 5]', ['kill: ann']],
   [
     'a workload that continues',
@@ -227,8 +227,19 @@ describe("a run's verdict is the same as after a minute of waiting", () => {
     // A run that doesn't settle is the same whatever it expects, so one answers for every condition.
     const waited = resultOf(`expect: [${CONDITIONS.join(', ')}]`, [...lines, 'wait: 1min'], { seed, ...UNSETTLED });
     const missed = waited.expectations.filter(({ ok }) => !ok).map(({ text }) => text);
+
+    // A paused process never notices, so its belief meets no final condition.
+    const isPaused = (...names: string[]): boolean => names.some((name) => lines.includes(`pause: ${name}`));
+    const isLeaderPaused = waited.servers.some(({ name, state }) => state === 'LEADING' && isPaused(name));
+    const unnoticed = [
+      ...(isPaused('ann') ? ['ann is connected'] : []),
+      ...(isPaused('leader') ? ['old is LEADING'] : []),
+      ...(isPaused('leader') && waited.servers.every(({ epoch }) => epoch === 1) ? ['leader elected'] : []),
+      ...(isLeaderPaused ? ['leader elected'] : []),
+    ];
+
     const passesAfterWaiting = (condition: string): boolean =>
-      waited.unexpected.length === 0 && missed.every((text) => text !== condition && CONDITIONS.includes(text));
+      !unnoticed.includes(condition) && waited.unexpected.length === 0 && missed.every((text) => text !== condition && CONDITIONS.includes(text));
 
     return CONDITIONS.filter(
       (condition) => resultOf(`expect: [${condition}]`, lines, { seed }).ok !== passesAfterWaiting(condition),

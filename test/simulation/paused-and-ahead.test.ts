@@ -25,12 +25,3 @@ test.for([
 test('a verb still selects a paused server as serving', () => {
   expect(resultOf('', ['pause: s1', 'kill: serving', 'check: all is down']).ok).toBe(true);
 });
-
-test.for([
-  ['', ['pause: all', 'wait: 1s', 'check: leader elected'], 'a leader that was paused'],
-  ['always: [leader elected]', ['{ pause: leader, for: 1s }'], 'a leader that was paused'],
-  ['expect: [ann is connected]', ['pause: ann', 'wait: 15s'], 'a paused client whose session had expired'],
-  ['expect: [/lock/ missing on all]', [], 'Did you mean /lock?'],
-] as const)('%s %s passes with a warning', ([head, lines, warning]) => {
-  expect(resultOf(head, lines)).toMatchObject({ ok: true, warnings: [{ text: expect.stringContaining(warning) }] });
-});

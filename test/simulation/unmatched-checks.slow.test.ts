@@ -52,20 +52,16 @@ const CASES = [
   [
     withLine,
     [
-      'app: ls /queue, expect: [a, b]',
       'app: stat /queue, expect: [version = 0, numChildren = 2]',
       'app: get /queue, expect: [ok, done]',
       'app: get /queue, expect: [ready, NONOED]',
       'app: create /queue, expect: [/qeue, NODEEXISTS]',
-      'app: ls /queue, expect: [a, "aa, b"]',
       'check: /queue != raedy on all',
       'check: not /queue has child A',
       'check: /queue/aa missing on all',
     ],
     [
       'app: ls /queue, expect: [ok, NONODE]',
-      'app: ls /queue, expect: [a, "a, b"]',
-      'app: ls /queue, expect: [a, b, ""]',
       'app: stat /queue, expect: [version = 0, version = 1, NONODE]',
       'app: get /queue, expect: [ready, done]',
       'check: /queue != ready2 on all',

@@ -65,6 +65,49 @@ describe("a wait doesn't accept a belief that was already wrong", () => {
     ]);
   });
 
+  test.for([
+    ['isolate: s3', 's3 is LEADING'],
+    ['isolate: s3', 'leader is s3'],
+    ['isolate: s3', 'not no leader'],
+    ['isolate: s3', 'exactly 2 of all are FOLLOWING'],
+    ['isolate: s1', 's1 is FOLLOWING'],
+    ['isolate: s1', 's1 is BROADCAST'],
+    ['isolate: s1', 's1 is not LOOKING'],
+    ['pause: s3', 's3 is LEADING'],
+    ['pause: alice', 'alice is connected'],
+    ['cut-off: alice', 'alice is not connecting'],
+  ] as const)('after "%s", only a check accepts "%s"', ([fault, condition]) => {
+    const script = [...SETUP, fault, `check: ${condition}`, `{ until: ${condition}, within: 1s }`];
+
+    expect(failuresOf(ALICE, script)).toEqual([expect.stringMatching(/^until: .*Still waiting/)]);
+    expect(failuresOf(`${ALICE}\ntraceHash: 0123456789abcdef\ntraceVersion: 0.17.0`, script)).toEqual([]);
+  });
+
+  test("a role that can't be established is wrong too", () => {
+    const script = ['until: s3 is LEADING', 'isolate: s3', '{ until: s3 is LEADING, within: 1s }'];
+    expect(failuresOf('', script)).toEqual([expect.stringContaining("s3 hasn't noticed")]);
+  });
+
+  test.for(['s3 is paused', 'leader is paused', 's3 is not down'])('"%s" is no belief', (condition) => {
+    expect(failover('', ['pause: s3', `{ until: ${condition}, measure: failover }`])).toBe(0);
+  });
+
+  test.for([
+    ['cut-off: alice', '3.9s', 'let-back: alice'],
+    ['pause: alice', '4.5s', 'resume: alice'],
+  ] as const)('after "%s" for %s, a client has to hear from a server', ([fault, time, repair]) => {
+    const script = [...SETUP, fault, `wait: ${time}`, repair, 'until: alice is connected', WRITE];
+    expect(failuresOf('clients: [{ name: alice, timeout: 6s }]', script)).toEqual([]);
+  });
+
+  test.for(['7s', '8s', '9s'])('servers keep serving after a cut of %s and a wait for them', (time) => {
+    const script = [SERVING, 'isolate: s3', `wait: ${time}`, 'heal: all', SERVING, 'say: Back', 'wait: 10s'];
+    const { notes } = runText('', script);
+    const later = notes.slice(notes.findIndex(({ type }) => type === 'said'));
+
+    expect(later.filter(({ type }) => type === 'left-role')).toEqual([]);
+  });
+
   test('a counterexample of 0.16.0 keeps its timing', () => {
     expect(failover(STORED, ['stop: leader', '{ until: leader elected, measure: failover }'])).toBe(0);
   });
@@ -78,6 +121,27 @@ describe("a wait doesn't accept a belief that was already wrong", () => {
   });
 });
 
+describe('a final condition', () => {
+  const resultOf = (head: string, fault: string) => runText(`${ALICE}\n${head}`, [SERVING, fault]).result;
+
+  test.for([
+    ['pause: alice', 'alice is connected'],
+    ['pause: s3', 's3 is LEADING'],
+    ['pause: all', 'leader is s3'],
+  ] as const)('fails after "%s" if it is "%s", unless it asks for a belief', ([fault, condition]) => {
+    const passes = (head: string): boolean => resultOf(head, fault).ok;
+
+    expect([`expect: [${condition}]`, `eventually: [${condition}]`].filter(passes)).toEqual([]);
+    expect(passes(`expect: [${condition}]\nuntil: 2s`)).toBe(true);
+    expect(passes(`expect: [{ state: ${condition}, before: 2s }]`)).toBe(true);
+  });
+
+  test('plays on until it holds for a better reason', () => {
+    const { ok, servers } = resultOf('expect: [leader elected]', 'pause: leader');
+    expect([ok, servers[1]?.state]).toEqual([true, 'LEADING']);
+  });
+});
+
 describe("a request after a wait for a leader isn't spent on a server that's down", () => {
   const lostOf = (head: string, request: string): number =>
     ['1', '2', '3'].filter((seed) => {
@@ -85,6 +149,19 @@ describe("a request after a wait for a leader isn't spent on a server that's dow
       const { notes } = runText(head, script, { seed });
       return notes.some((note) => note.type === 'client-returned' && note.error === 'CONNECTIONLOSS');
     }).length;
+
+  test.for([1, 2, 3])('in the library, where requests keep their order (seed %d)', async (seed) => {
+    const sim = simulate({ seed, clients: ['alice'] });
+    const alice = sim.clients['alice']!;
+    sim.kill('s1');
+    sim.kill('s2');
+    await sim.until('no leader');
+    sim.restart('s1');
+    await sim.until('leader elected');
+
+    const [path, { version }] = await sim.run(() => Promise.all([alice.create('/a'), alice.set('/a', '2')]));
+    expect([path, version]).toEqual(['/a', 1]);
+  });
 
   test('so it succeeds', () => expect(lostOf(ALICE, 'alice: set /a 1')).toBe(0));
 

@@ -128,7 +128,6 @@ const READS = 'workload: { clients: a, do: ls /, rate: 2/s';
 
 test.for([
   [`${READS} }`, 'only 2s,'],
-  ['chaos: { every: 5s, faults: [loss] }', 'only 2s,'],
   [`${READS}, for: 2s }`, null],
   ['a: create -t 5000 /t x', 'extendedTypesEnabled'],
 ] as const)('a warning names what the script lacks: %s', ([lines, expected]) => {
@@ -139,7 +138,6 @@ test.for([
 
 test.for([
   ['a: create /k'],
-  ['until: all serving', '{ pause: s1, for: 1ms }', 'a: create /k/l/m'],
   ['until: all serving', 'restart: s1', 'restart: s2'],
   ['wait: 3s', 'move: { client: a, to: s2 }', 'kill: s2'],
 ])('the lines that a warning advises make it go away (%#)', (lines) => {

@@ -305,7 +305,7 @@ test('a loop is one state, which ends with its fault', () => {
   };
 
   expect(captionAfter({ disk: { server: 's2', full: 'true' } })).toMatch(
-    /^s3 leads\. s2 is in a loop: .* its disk failed/,
+    /^s3 leads\. s2 is in a loop: .* its disk is full/,
   );
   expect(activeBranch(session).eventLog.keyEvents.filter(({ at }) => at > FAULT_AT).length).toBeLessThan(20);
   expect(captionAfter({ calm: 'all' })).toMatch(/^s3 leads/);

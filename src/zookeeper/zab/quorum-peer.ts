@@ -30,7 +30,7 @@ import { setZabState } from './zab-state.ts';
  * attempts are all alike, so the model makes only the first ones at that pace.
  */
 const QUICK_REJOINS_MAX = 20;
-const SLOW_REJOIN_US = 1_000_000;
+const SLOW_REJOIN_US = 400_000;
 
 /** Starts the process with empty memory. The election begins once the database is loaded. */
 export function bootQuorumPeer(ctx: ZabContext): void {
