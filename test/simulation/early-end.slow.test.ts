@@ -239,7 +239,9 @@ describe("a run's verdict is the same as after a minute of waiting", () => {
     ];
 
     const passesAfterWaiting = (condition: string): boolean =>
-      !unnoticed.includes(condition) && waited.unexpected.length === 0 && missed.every((text) => text !== condition && CONDITIONS.includes(text));
+      !unnoticed.includes(condition) &&
+      waited.unexpected.length === 0 &&
+      missed.every((text) => text !== condition && CONDITIONS.includes(text));
 
     return CONDITIONS.filter(
       (condition) => resultOf(`expect: [${condition}]`, lines, { seed }).ok !== passesAfterWaiting(condition),

@@ -114,7 +114,8 @@ test.for([
 });
 
 test('a full disk takes few events, and its server rejoins once it has space', () => {
-  const lines = 'disk: { server: s1, full: true }, a: create /x, wait: 20s, calm: all, { until: all serving, within: 1s }';
+  const lines =
+    'disk: { server: s1, full: true }, a: create /x, wait: 20s, calm: all, { until: all serving, within: 1s }';
   const { ok, events } = runToEnd(openRun(parseScenario(textOf(lines), 't.yaml')));
 
   expect(ok).toBe(true);

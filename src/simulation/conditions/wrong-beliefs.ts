@@ -42,8 +42,10 @@ export function listWrongServers(ensemble: Ensemble): Belief[] {
     if (!isUp(ensemble, node) || lasting.includes(node)) return [];
 
     const { process } = peek(world.parts, nodeOf(world, node).part);
-    const { currentEpoch, incarnation } = peek(world.parts, refs.peer);
-    const role: Belief = { holder: name, about: 'role', id: `${name} ${process} role ${incarnation}` };
+    const { currentEpoch, incarnation, stage } = peek(world.parts, refs.peer);
+    // An election sets the state just before the role's incarnation begins.
+    const term = stage === 'role' ? incarnation : incarnation + 1;
+    const role: Belief = { holder: name, about: 'role', id: `${name} ${process} role ${term}` };
     if (!isServing(ensemble, server)) return isElectedInVain(ensemble, server) ? role : [];
 
     const service: Belief = { holder: name, about: 'service', id: `${name} ${process} ${currentEpoch}` };
@@ -54,15 +56,17 @@ export function listWrongServers(ensemble: Ensemble): Belief[] {
 /** Whether the server has a role that it can't establish. */
 function isElectedInVain(ensemble: Ensemble, server: ServerHandle): boolean {
   const { world } = ensemble;
-  const { state, currentVote } = peek(world.parts, server.refs.peer);
+  const { state, stage, currentVote } = peek(world.parts, server.refs.peer);
   if (state === 'LOOKING') return false;
   if (!isRunning(world, server.node)) return true;
-  if (currentVote === null) return false;
 
   const reachable = ensemble.servers.filter(
     ({ node }) => node === server.node || (isRunning(world, node) && canRoundTrip(world, server.node, node)),
   );
   if (state === 'LEADING') return !isQuorum(ensemble, server, reachable);
+
+  // The vote names the leader only once the election has been left.
+  if (stage !== 'role' || currentVote === null) return reachable.length === 1;
   return !reachable.some(({ sid }) => sid === currentVote.leader);
 }
 
