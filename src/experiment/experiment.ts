@@ -17,6 +17,7 @@ import { measurementUnits, parseThreshold, type Threshold } from '../scenario/wo
 import { valueAt } from '../scenario/yaml-text.ts';
 import { measureReadings } from '../simulation/readings.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
+import { refuseUnfinishableScript } from '../simulation/unfinishable-scripts.ts';
 import { misreadVariables } from '../simulation/warnings/misread-values.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import type { MeasurementUnit } from '../text/measurements.ts';
@@ -243,7 +244,10 @@ function parseSetting(
   const scenario = parseScenario(text, file);
   refuseUnread(scenario, 'experiment');
 
-  const { ensemble, monitor } = open(scenario, overrides);
+  const run = open(scenario, overrides);
+  refuseUnfinishableScript(run);
+
+  const { ensemble, monitor } = run;
   const presets = [...new Set(ensemble.servers.map(({ preset }) => preset))];
   const expectations = (scenario.document.expect ?? []).flatMap((each) =>
     'before' in each ? [] : (expectedCondition(each) ?? []),

@@ -114,7 +114,7 @@ export interface Verbs {
   };
   /** Drops packets for good, which can't happen on a real TCP connection, so even a correct server may violate an invariant. For realistic loss, use `resend`, `link`, or `network`. In YAML: `drop: { type: PROPOSAL, to: s1 }` */
   readonly drop: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -149,7 +149,7 @@ export interface Verbs {
   };
   /** Holds packets, and everything behind them on the connection, until they are released. In YAML: `hold: { type: COMMIT, to: s1 }` */
   readonly hold: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -184,7 +184,7 @@ export interface Verbs {
   };
   /** Releases held packets. In YAML: `release: { type: COMMIT, to: s1 }` */
   readonly release: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -219,7 +219,7 @@ export interface Verbs {
   };
   /** Delivers in-flight packets immediately, along with everything ahead of them on the connection. In YAML: `deliver: { type: COMMIT, to: s1 }` */
   readonly deliver: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -254,7 +254,7 @@ export interface Verbs {
   };
   /** Delivers packets twice, which can't happen on a real TCP connection. In YAML: `duplicate: { type: NOTIFICATION, to: s1 }` */
   readonly duplicate: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;
@@ -289,7 +289,7 @@ export interface Verbs {
   };
   /** Delays packets. For packets already in flight, the delay counts from now. In YAML: `delay: { type: ACK, by: 200ms }` */
   readonly delay: {
-    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them. */
+    /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them. */
     readonly type?: PacketType;
     /** The sender. Defaults to any. */
     readonly from?: Target | ReadonlyArray<Target>;

@@ -64,7 +64,7 @@ const SELECTOR = {
   fields: {
     type: optionalField(
       { is: 'text', names: 'packet' },
-      'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. OP and REPLY skip pings, unless `op` names them.',
+      'The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. A fault on future packets of type OP or REPLY skips pings, unless `op` names them.',
     ),
     from: optionalField(ENDPOINT_SHAPE, 'The sender. Defaults to any.'),
     to: optionalField(ENDPOINT_SHAPE, 'The receiver. Defaults to any one, so write followers to affect each of them.'),
@@ -168,8 +168,8 @@ function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext)
   const parsed = zxid === undefined ? null : parseZxid(zxid);
 
   // A pattern for requests skips pings unless it names them, even if it's empty.
-  const isFault = verb !== 'release' && verb !== 'deliver';
-  const skipsPings = isFault && (type === 'OP' || type === 'REPLY') && scene.ensemble.spec.faultsCountPings !== true;
+  const isRule = !inFlight && verb !== 'release' && verb !== 'deliver';
+  const skipsPings = isRule && (type === 'OP' || type === 'REPLY') && scene.ensemble.spec.faultsCountPings !== true;
   const ways = requestMatches(selector, scene).flatMap((request) =>
     matchingDirections(selector, scene).map((way) => ({ ...way, ...(skipsPings && { content: {} }), ...request })),
   );

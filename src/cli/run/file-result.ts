@@ -12,6 +12,7 @@ import {
 import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
+import { refuseUnfinishableScript } from '../../simulation/unfinishable-scripts.ts';
 import { executeExperiment } from '../experiment/execute.ts';
 import type { ExperimentJson } from '../experiment/experiment-json.ts';
 import { repeatRun } from '../experiment/failing-runs.ts';
@@ -90,6 +91,7 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
       ...options,
       traced: level === 'detail' || how.trace !== null || how.client !== null,
     });
+    refuseUnfinishableScript(run);
 
     const script = await runAndNarrate(
       { run, named: file },

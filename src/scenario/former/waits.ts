@@ -34,7 +34,8 @@ export function selectRefusedBeliefs<Belief extends { readonly about: string }>(
 }
 
 function asksForService(condition: Condition): boolean {
-  if (condition.is === 'client' || condition.is === 'at-least')
+  if (condition.is === 'client' || condition.is === 'at-least') {
     return ['serving', 'connected'].includes(condition.state);
+  }
   return condition.is === 'leader-elected' || condition.is === 'serving' || condition.is === 'connected-to';
 }
