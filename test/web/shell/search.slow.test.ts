@@ -85,6 +85,16 @@ test.for([
   expect(firstThree.flatMap(({ key, title }) => [key, title])).toContain(wanted);
 });
 
+test.for([
+  ['move my progress to another computer', 'reference/workbench#keep-your-work'],
+  ['transfer my work to a new laptop', 'reference/workbench#keep-your-work'],
+  ['back up my work', 'reference/workbench#keep-your-work'],
+  ['how do I make a backup of my progress', 'reference/workbench#keep-your-work'],
+  ['how do I change the port', 'installation#the-web-uis-port'],
+] as const)('"%s" has %s as its first result', ([query, wanted]) => {
+  expect(searchSite(query)[0]?.key).toBe(wanted);
+});
+
 test("finds the web UI's port and how to stop it, whatever people call it", () => {
   const questions = [
     'what port does # use',

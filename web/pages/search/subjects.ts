@@ -38,6 +38,7 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference/workbench#make-a-link-lossy':
     'flaky or slow network in the browser, slow down a link between servers, latency, drop a percent of packets',
   'reference#zablab-page': 'web UI, change the port, host, address, start the site, browser',
+  'installation#the-web-uis-port': 'change the port, change the default port, use a different port',
   'reference#zablab-run': 'command line, set the seed, quiet output, save a trace',
   'reference#zablab-serve': 'client port, listen address, number of servers',
   'reference#exit-codes': 'exit status, return code',
@@ -47,7 +48,8 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference/workbench#inject-a-fault': 'kill or restart a server in the browser, drop or delay a message, click',
   'reference/workbench#change-the-ensemble': 'add or remove a server in the browser, more servers, cluster size',
   'reference/workbench#set-the-traffic': 'add a client, stop the background requests, load, request rate',
-  'reference/workbench#keep-your-work': 'autosave, restore my edits, local storage',
+  'reference/workbench#keep-your-work':
+    'autosave, restore my edits, local storage, backup of my work, move or transfer my progress to another computer, laptop, or browser',
   'reference/workbench#share-a-link-or-a-picture': 'screenshot, export an image, download, send a run to someone',
   'reference/workbench#shortcuts':
     'keyboard, hotkeys, command palette, zoom the timeline, theme, dark mode, light mode',
