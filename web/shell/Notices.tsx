@@ -20,7 +20,7 @@ import {
 
 const AUTO_DISMISS_MS = 10_000;
 
-/** Those about a followed file stand above the run, and have a strip only while there are some. */
+/** Those about where the run comes from stand above the run, and have a strip only while there are some. */
 export function Notices({ isAbove = false }: { readonly isAbove?: boolean }): ReactElement | null {
   const all = useStore((state) => state.notices).filter((notice) => (notice.isAbove ?? false) === isAbove);
   // Without a run, its notice says why none could start, which matters on any page.
@@ -42,7 +42,7 @@ export function Notices({ isAbove = false }: { readonly isAbove?: boolean }): Re
 }
 
 function NoticeCard({ notice }: { readonly notice: Notice }): ReactElement {
-  const { id, kind, title, text, offers } = notice;
+  const { id, kind, title, text, offers, link } = notice;
   useEffect(() => {
     const timer = kind === 'confirmation' ? setTimeout(() => dismiss(id), AUTO_DISMISS_MS) : undefined;
     return () => clearTimeout(timer);
@@ -53,6 +53,11 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactElement {
       <div>
         <b>{title}</b>
         <Text text={text} />
+        {link !== undefined && (
+          <a className="link" href={link.address}>
+            {link.label}
+          </a>
+        )}
         {offers.length > 0 && (
           <div className="actions">
             {offers.map((offer) => (

@@ -18,6 +18,12 @@ export const NOTICE_ACTION_LABELS = {
   'open-followed-trace': 'Open the trace',
 } as const;
 
+export const WATCHED_RUN_NOTICE = {
+  title: 'This run is from Practice',
+  text: 'It shows one way in which that choice can happen.',
+  back: 'Back to the problem',
+} as const;
+
 export const ONE_RUN_NOTICE = {
   title: 'This is one run of an experiment',
   text: 'The workbench uses one seed, and the first value of each variable.',

@@ -29,7 +29,9 @@ export function stepScope(beat: BeatInfo, begun: readonly number[], event: numbe
   const previous = begun.findLast((each) => each < start) ?? (beat.hasSetup ? 0 : start);
 
   const isAsking = beat.ask !== null && !isAnswered;
-  const withheld = listWithheld(beat, isAnswered);
+
+  // A reply from before a challenge could pass for its solution.
+  const withheld = [...listWithheld(beat, isAnswered), ...(beat.isGoal ? (['replies'] as const) : [])];
   return {
     start,
     recallsFrom: event === start || beat.hasSetup ? previous : start,

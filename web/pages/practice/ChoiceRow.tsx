@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import type { Choice } from '../../../src/practice/problem.ts';
 import { PRACTICE_TEXT } from '../../text/practice.ts';
+import { smartQuotes } from '../learn/lesson/step.ts';
 import type { Attempt } from './attempt.ts';
 import { watchRun } from './watch.ts';
 
@@ -31,11 +32,11 @@ export function ChoiceRow({ choice, phase, isTicked, isOrdered, onTick, onOrder 
           aria-disabled={isOver}
           onChange={({ target }) => isOver || onTick(target.checked)}
         />
-        <b>{label}</b>
+        <b>{smartQuotes(label)}</b>
       </label>
       {isOver && (
         <p>
-          <strong data-mistake={isMistake || undefined}>{isMistake ? wrong : right}</strong> {why}
+          <strong data-mistake={isMistake || undefined}>{isMistake ? wrong : right}</strong> {smartQuotes(why)}
         </p>
       )}
       {isOver && run !== undefined && (

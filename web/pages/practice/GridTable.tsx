@@ -1,19 +1,20 @@
 /** Draws a problem's figure as a real table, so that screen readers can follow it. */
 import type { ReactElement } from 'react';
 import type { Grid } from '../../../src/practice/grid.ts';
+import { smartQuotes } from '../learn/lesson/step.ts';
 
 export function GridTable({ grid: { caption, head, rows } }: { readonly grid: Grid }): ReactElement {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard has to be able to scroll it.
     <section className="practice-figure" tabIndex={0} aria-label={caption}>
       <table>
-        <caption>{caption}</caption>
+        <caption>{smartQuotes(caption)}</caption>
         <thead>
           <tr>
-            <th scope="col">{head.name}</th>
+            <th scope="col">{smartQuotes(head.name)}</th>
             {head.cells.map(({ text, span }, i) => (
               <th key={i} scope="col" colSpan={span}>
-                {text}
+                {smartQuotes(text)}
               </th>
             ))}
           </tr>
@@ -21,10 +22,10 @@ export function GridTable({ grid: { caption, head, rows } }: { readonly grid: Gr
         <tbody>
           {rows.map(({ name, cells }) => (
             <tr key={name}>
-              <th scope="row">{name}</th>
+              <th scope="row">{smartQuotes(name)}</th>
               {cells.map(({ text, span, look }, i) => (
                 <td key={i} colSpan={span} data-look={look}>
-                  {text}
+                  {smartQuotes(text)}
                 </td>
               ))}
             </tr>

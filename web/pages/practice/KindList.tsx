@@ -4,6 +4,7 @@ import { KIND_SUMMARIES } from '../../../src/practice/kinds.ts';
 import { PROBLEM_KINDS } from '../../../src/scenario/problem-kinds.ts';
 import { practiceAddress } from '../../store/practice-address.ts';
 import { PRACTICE_TEXT } from '../../text/practice.ts';
+import { smartQuotes } from '../learn/lesson/step.ts';
 
 export function KindList({ error }: { readonly error: string | null }): ReactElement {
   return (
@@ -15,7 +16,8 @@ export function KindList({ error }: { readonly error: string | null }): ReactEle
         {PROBLEM_KINDS.map((kind) => (
           <li key={kind}>
             <a href={practiceAddress(kind)}>
-              <b>{KIND_SUMMARIES[kind].title}</b> <span className="muted">{KIND_SUMMARIES[kind].about}</span>
+              <b>{smartQuotes(KIND_SUMMARIES[kind].title)}</b>{' '}
+              <span className="muted">{smartQuotes(KIND_SUMMARIES[kind].about)}</span>
             </a>
           </li>
         ))}
