@@ -4,13 +4,14 @@ import { shortenMiddle } from '../../../../src/base/text.ts';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import type { ZnodeRow, ZnodeSeats } from '../../../../src/view/application/picture/tree.ts';
 import { boxStyle } from '../../../robots/geometry.ts';
-import { describeRow, rowName, rowNote } from '../../../text/application-picture.ts';
+import { describeRow, fitRowName, rowNote } from '../../../text/application-picture.ts';
 import { classNames } from '../scene/context.tsx';
 import { leftOf } from './layout.ts';
 import { boxAt, type Places } from './routes.ts';
 
 interface RowLabel {
-  readonly name: string;
+  /** Without one, the row shows as much of its own name as fits. */
+  readonly name?: string;
   readonly note: string;
   /** Follows the value. */
   readonly suffix?: string;
@@ -18,7 +19,7 @@ interface RowLabel {
 
 export type RowLabeler = (row: ZnodeRow) => RowLabel;
 
-const usualLabel: RowLabeler = (row) => ({ name: rowName(row), note: rowNote(row) });
+const usualLabel: RowLabeler = (row) => ({ note: rowNote(row) });
 
 interface Props {
   readonly labelRow: RowLabeler | undefined;
@@ -106,7 +107,7 @@ function RowContent({ row, name, note, suffix, wrong, nameLength }: ContentProps
     <>
       <span className="app-znode-name">
         <i className={znode?.isEphemeral === true ? 'is-ephemeral' : undefined} />
-        <span translate="no">{shortenMiddle(name, nameLength)}</span>
+        <span translate="no">{name === undefined ? fitRowName(row, nameLength) : shortenMiddle(name, nameLength)}</span>
       </span>{' '}
       <span className="app-znode-value">
         {note !== '' && <small>{note}</small>}{' '}
