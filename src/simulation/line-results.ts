@@ -114,6 +114,19 @@ function listResults({ run, simulation, progress, moments }: ObservedRun, isOver
     );
   }
 
+  // Without its bugs, a scenario passes by not violating what it names, so a check mark would say the opposite.
+  for (const [i, expectation] of (run.scenario.document.expect ?? []).entries()) {
+    const result = results.get(run.scenario.placeOf(['expect', i]).line);
+    if (final === null || result?.problem !== '' || !('violates' in expectation)) continue;
+
+    const isViolated = final.properties.some(
+      ({ id, status }) => expectation.violates.includes(id) && status === 'violated',
+    );
+    if (isViolated) continue;
+
+    results.set(result.line, { ...result, warning: 'not violated, because the bugs are switched off' });
+  }
+
   for (const { place, advice } of failures.values()) {
     if (advice === undefined) continue;
     results.set(place.line, { ...resultAt(place.line, end), warning: advice.text, advisedLines: advice.lines });

@@ -22,7 +22,6 @@ export const EDITOR_TEXT = {
   save: 'Save',
   run: 'Run',
   runKeys: `${MOD} Enter`,
-  edited: 'Edited',
   errorAt: (line: number, count = 1): string =>
     count > 1 ? `${count} errors` : line === 0 ? 'Error' : `Error on line ${line}`,
   invalid: 'The panes show the last valid run.',

@@ -121,7 +121,8 @@ export const VERDICT_TEXT = {
   tryingScenarios: 'Looking for a built-in scenario in which it makes a difference…',
   writeScenario: 'To test it, write a scenario in which it makes a difference, and hunt from its script.',
   notSafe: "That doesn't show that it's safe, because other seeds might find harm.",
-  stopped: 'The hunt was stopped, and later seeds might find more.',
+  stopped: (mayFindMore: boolean): string =>
+    `The hunt was stopped${mayFindMore ? ', and later seeds might find more' : ''}.`,
   outdated: 'This result is for an earlier version of your code.',
   otherSeeds: 'Other seeds might find more.',
   tryWalks: 'To find narrower races, choose the Walks strategy under Advanced.',
@@ -142,6 +143,7 @@ export const HUNT_TEXT = {
   noWalksFromScript: "Walks can't continue a script. Choose another strategy under Advanced.",
   openFile: 'Open a file',
   openWorkbench: 'Go to the workbench',
+  unrunEdits: "The editor has changes that haven't been run. To include them, run them in the workbench first.",
   openScenario: (name: string): string => `"${name}" is open.`,
   strategy: 'Strategy',
   property: 'Invariant',

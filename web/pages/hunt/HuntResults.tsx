@@ -21,11 +21,15 @@ import { RunGrid } from './RunGrid.tsx';
 import { huntFromScenario, searchLonger } from './submit-hunt.ts';
 import { untestedBugsOf, verdictOf } from './verdict.ts';
 
-export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
+export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement | null {
   const { phase, order, cards, aborted, codeNotes, problem, changedRun } = hunt;
   const { title, sentences, isOpen } = verdictOf(hunt);
   workStore.use();
   const isOutdated = hunt.target === 'change' && codeNotes.source !== '' && codeNotes.source !== readChange();
+
+  // A hunt that never began has nothing to show but an error in code that has changed since.
+  if (isOutdated && phase === 'over' && hunt.runs === 0) return null;
+
   const errors = [
     ...(problem === '' ? [] : [HUNT_TEXT.failed(problem)]),
     ...codeNotes.notes.map(({ line, message, isError }) =>

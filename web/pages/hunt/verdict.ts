@@ -32,7 +32,10 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
   const advice = untestedBugsOf(hunt).map(({ suggestion }) =>
     suggestion === null ? withoutSuggestion : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
   );
-  if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...searches, ...findings], isOpen };
+  const stopped = hunt.isStopped ? [VERDICT_TEXT.stopped(!isOpen && order?.goesOn === true)] : [];
+  if (advice.length > 0) {
+    return { title, sentences: [...stopped, ...counts, ...new Set(advice), ...searches, ...findings], isOpen };
+  }
 
   const tested = isSearching(hunt)
     ? VERDICT_TEXT.testing(subject.name, order?.first)
@@ -42,7 +45,7 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
     isOpen
       ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}`
       : tested,
-    ...(hunt.isStopped && !isOpen && order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
+    ...stopped,
     ...(isOpen && isHarmless && cards.length > 0 ? majorityNotes(subject.rules) : []),
     ...counts,
     ...searches,

@@ -44,14 +44,12 @@ export function EditorPane(): ReactElement {
 }
 
 function Toolbar(): ReactElement {
-  const { text, ran, errors } = useDraft();
+  const { text, errors } = useDraft();
   const [error = null] = errors;
   return (
     <>
       <PaneNote>
-        {error === null ? (
-          text !== ran && EDITOR_TEXT.edited
-        ) : (
+        {error !== null && (
           <button type="button" className="tag bad editor-errors" onClick={() => void jumpToError()}>
             {EDITOR_TEXT.errorAt(error.line, errors.length)}
           </button>
