@@ -1,8 +1,9 @@
 /** Everything but the home page: the site header, the run bar, and the current page. */
-import { lazy, Suspense, useEffect, type ReactElement, type ReactNode } from 'react';
+import { lazy, useEffect, type ReactElement, type ReactNode } from 'react';
 import { announcementStore } from './browser/announce.ts';
 import { startAtHeading } from './browser/keep-focus.ts';
 import { Modal } from './browser/ui/Modal.tsx';
+import { LiveSuspense } from './run/LiveSuspense.tsx';
 import { replaceOpenRun, defaultRun } from './run/open-run.ts';
 import { PAGE_COMPONENTS } from './shell/catalog.ts';
 import { EmbedBar } from './shell/frame/EmbedBar.tsx';
@@ -74,10 +75,10 @@ export function App(): ReactElement {
       <Notices isAbove />
       <main key={screen}>
         <ErrorBoundary subject={subject}>
-          <Suspense fallback={<output className="no-run muted">{LOADING_TEXT}</output>}>
+          <LiveSuspense fallback={<output className="no-run muted">{LOADING_TEXT}</output>}>
             {lacksRun ? <NoRun /> : <Screen />}
             {isSitePage && <ScrollMemory />}
-          </Suspense>
+          </LiveSuspense>
         </ErrorBoundary>
         {isReplacingRun && <OpeningStatus className="run-opening" />}
       </main>
@@ -114,9 +115,9 @@ function Root({ scrolls, children }: { readonly scrolls: boolean; readonly child
 function HelpDialog(): ReactElement {
   return (
     <Modal title={HELP_TEXT.title} className="help-dialog" {...usePopup('help')}>
-      <Suspense fallback={null}>
+      <LiveSuspense fallback={null}>
         <Help />
-      </Suspense>
+      </LiveSuspense>
     </Modal>
   );
 }

@@ -155,7 +155,7 @@ test('during an election, the caption says what the favorite waits for', () => {
   expect([...captions]).toMatchInlineSnapshot(`
     [
       "The servers are waiting for a leader with a quorum.",
-      "s3 has enough votes, but is still waiting to receive them.",
+      "s3 is ahead, and the deciding vote is on its way.",
       "s3 has enough votes, and will win in a moment unless a better one arrives.",
       "s3 has won, and is waiting for a quorum to synchronize with it.",
     ]

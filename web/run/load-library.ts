@@ -23,7 +23,7 @@ export function loadLibrary(): Promise<void> {
       fillLibrary({ ...scenarioTexts, ...readIncludedScenarios() });
       return libraryStore.set({ isLoaded: true });
     },
-    () => notify({ id: 'library', of: 'page', kind: 'warning', ...NO_LIBRARY_NOTICE, offers: [] }),
+    () => notify({ id: 'download', of: 'page', kind: 'warning', ...NO_LIBRARY_NOTICE, offers: [] }),
   ));
 }
 

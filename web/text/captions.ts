@@ -180,7 +180,7 @@ const LEADER_LOSSES = {
 } as const;
 
 const FAVORITE_WAITS: Readonly<Record<Favorite['awaits'], string>> = {
-  votes: 'has enough votes, but is still waiting to receive them',
+  votes: 'is ahead, and the deciding vote is on its way',
   'better-vote': 'has enough votes, and will win in a moment unless a better one arrives',
   followers: 'has won, and is waiting for a quorum to synchronize with it',
 };

@@ -24,6 +24,8 @@ export interface OpenExchange {
   readonly step: Step | null;
   /** Otherwise, it's a takeover or a catch-up that's over. */
   readonly isAtCursor: boolean;
+  /** The event of the step whose sentence is above the chart, if the cursor is at one. */
+  readonly toldEvent?: number;
 }
 
 /** What an open takeover's chart doesn't say: the action that led to it, why it began, and what it did to the clients. */
@@ -193,7 +195,9 @@ function rowEntries(
     result,
   } as const;
 
-  const others = rows.filter((row) => row !== own);
+  // A chart stays open while a client loses its connection, and its sentence then tells that.
+  const isTold = ({ last }: StoryRow): boolean => last.sequence.topic === 'connection' && last.event === open.toldEvent;
+  const others = rows.filter((row) => row !== own && !isTold(row));
   if (own?.last.sequence.topic !== 'election') return [...others.map(entryOf), opened];
 
   // An election that lacks a quorum begins long before the repair that lets it finish.

@@ -1,7 +1,6 @@
 /** The scene of the open run, with its menus, its selection, and the marks of a violation. */
 import {
   lazy,
-  Suspense,
   useCallback,
   useMemo,
   useRef,
@@ -14,6 +13,7 @@ import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { zxidText } from '../../../src/base/zxid.ts';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { useMediaQuery } from '../../browser/use-media.ts';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { onTick, shownTime } from '../../run/clock.ts';
 import { stepFocus } from '../../run/highlight.ts';
 import { showPane } from '../../run/navigate.ts';
@@ -121,7 +121,7 @@ function CurrentScene(): ReactElement {
   if (stage.application !== null && !showsServers) {
     const selected = chosen.kind === 'client' || chosen.kind === 'server' ? [...group, chosen.node] : group;
     return (
-      <Suspense fallback={null}>
+      <LiveSuspense fallback={null}>
         <ApplicationScene
           {...shared}
           application={stage.application}
@@ -129,7 +129,7 @@ function CurrentScene(): ReactElement {
           selectedPath={chosen.kind === 'znode' ? chosen.path : null}
           onPressZnode={isEmbedded('inspect') ? inspectZnode : undefined}
         />
-      </Suspense>
+      </LiveSuspense>
     );
   }
 

@@ -1,5 +1,6 @@
 /** The parts of the result cards. They load with the run's first result, so the first frame doesn't wait for them. */
-import { lazy, Suspense, type ComponentProps, type ReactElement } from 'react';
+import { lazy, type ComponentProps, type ReactElement } from 'react';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { useStore } from '../../store/store.ts';
 import { openResultOf } from './open-result.ts';
 
@@ -16,7 +17,7 @@ export function Results({ shows }: ComponentProps<typeof ResultCards>): ReactEle
   return (
     <>
       {(shows === 'all' || shows === 'overlay') && <ResultAnnouncement />}
-      <Suspense>{hasResults && <ResultCards shows={shows} />}</Suspense>
+      <LiveSuspense>{hasResults && <ResultCards shows={shows} />}</LiveSuspense>
     </>
   );
 }
@@ -26,7 +27,7 @@ export function ResultAnnouncement(): ReactElement {
   const open = useStore(openResultOf);
   return (
     <output className="hidden">
-      <Suspense>{open !== null && <ResultSummary result={open} />}</Suspense>
+      <LiveSuspense>{open !== null && <ResultSummary result={open} />}</LiveSuspense>
     </output>
   );
 }

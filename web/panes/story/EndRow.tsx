@@ -1,7 +1,8 @@
 /** The story's last row. It says what will be checked, and once it's reached, gives the verdict. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { tenthsText } from '../../../src/text/time.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goTo } from '../../run/controller.ts';
 import { play, replayStory } from '../../run/play.ts';
 import { useStore } from '../../store/store.ts';
@@ -87,8 +88,8 @@ export function GuideConclusion(): ReactElement | null {
   const isOver = useStore(({ outline, cursor }) => outline !== null && cursor.event >= outline.end);
   if (run === null || !isOver) return null;
   return (
-    <Suspense fallback={null}>
+    <LiveSuspense fallback={null}>
       <Conclusion run={run} />
-    </Suspense>
+    </LiveSuspense>
   );
 }

@@ -1,5 +1,5 @@
 /** The kinds of row in Story. A click on one goes to its moment. */
-import { lazy, memo, Suspense, type ReactElement, type ReactNode } from 'react';
+import { lazy, memo, type ReactElement, type ReactNode } from 'react';
 import { tenthsText } from '../../../src/text/time.ts';
 import type { Print } from '../../../src/view/application/story/record.ts';
 import type { FailedLine } from '../../../src/view/live/history.ts';
@@ -8,6 +8,7 @@ import type { StoryRow } from '../../../src/view/live/story-rows.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Disclosure } from '../../browser/ui/Disclosure.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goTo } from '../../run/controller.ts';
 import { goToStep } from '../../run/next-step.ts';
 import { useStore } from '../../store/store.ts';
@@ -91,7 +92,7 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
         )}
         {remark !== '' && <small> {remark}</small>}
       </Summary>
-      <Suspense>{place !== null && <CodeLink place={place} />}</Suspense>
+      <LiveSuspense>{place !== null && <CodeLink place={place} />}</LiveSuspense>
       <StopTraffic row={row} />
     </li>
   );

@@ -4,7 +4,6 @@
  */
 import {
   lazy,
-  Suspense,
   useMemo,
   useRef,
   useState,
@@ -16,6 +15,7 @@ import {
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { listStoryRows } from '../../../src/view/live/story-rows.ts';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goToStep } from '../../run/next-step.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
@@ -26,7 +26,7 @@ import { STORY_TEXT } from '../../text/story.ts';
 import { ResultAnnouncement, ResultCard, ResultRow } from '../result/LazyResults.tsx';
 import { chooseResult, idOf } from '../result/open-result.ts';
 import { useCauses } from '../result/use-causes.ts';
-import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
+import { chartedRow, chartedStep, lastNumberedEvent, openStep, toldAboveChart } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
 import { listEntries, type Entry, type StoryContents } from '../../../src/view/live/story-entries.ts';
@@ -72,7 +72,7 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
     if (entry.kind === 'open') {
       return (
         <OpenRow open={entry.open} row={entry.row} lead={entry.lead} list={box}>
-          {entry.result && <Suspense>{renderResult(entry.result, true)}</Suspense>}
+          {entry.result && <LiveSuspense>{renderResult(entry.result, true)}</LiveSuspense>}
         </OpenRow>
       );
     }
@@ -95,7 +95,7 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- It handles the keys of its buttons. */}
         <ol className="story-rows" onKeyDown={moveFocus}>
           {entries.map((entry) => (
-            <Suspense key={entry.key}>{renderEntry(entry)}</Suspense>
+            <LiveSuspense key={entry.key}>{renderEntry(entry)}</LiveSuspense>
           ))}
         </ol>
         {contents.end === null && <GuideConclusion />}
@@ -152,7 +152,8 @@ function useContents(): Omit<StoryContents, 'causes'> {
   const rows = useMemo(() => listStoryRows(all).filter((row) => row.first > since), [all, since]);
   const first = useStore(chartedRow);
   const step = useStore(chartedStep);
-  const open = first === 0 ? null : { first, step, isAtCursor: true };
+  const toldEvent = useStore(toldAboveChart);
+  const open = first === 0 ? null : { first, step, isAtCursor: true, toldEvent };
   const failedLines = useStore(({ live }) => live.progress.failedLines).filter(({ event }) => event > since);
   const prints = useStore(({ live }) => live.progress.prints);
   const results = useStore(({ live }) => live.results).filter(({ event }) => event > since);

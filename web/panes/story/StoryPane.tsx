@@ -1,10 +1,11 @@
 /** Story tells the run from its start to its end: as steps, as the steps to a violation, or as events. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Loading } from '../../browser/ui/Loading.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { showEvents, showStory } from '../../run/navigate.ts';
 import type { State } from '../../store/state.ts';
 import { update, useStore } from '../../store/store.ts';
@@ -60,7 +61,7 @@ export function StoryPane(): ReactElement {
           {menu}
         </PaneControls>
       )}
-      <Suspense fallback={<Loading />}>
+      <LiveSuspense fallback={<Loading />}>
         {detail === 'steps' || detail === 'violation' ? (
           <>
             <StoryHead>{isAboutPinned ? <About key={name}>{menus}</About> : menus}</StoryHead>
@@ -74,7 +75,7 @@ export function StoryPane(): ReactElement {
           <EventBrowser>{!hasRoomBesideTabs && menu}</EventBrowser>
         )}
         {detail === 'violation' && <ViolationActions />}
-      </Suspense>
+      </LiveSuspense>
       <ConsolePrompt canChooseClient />
     </div>
   );

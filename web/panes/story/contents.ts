@@ -50,6 +50,12 @@ export function chartSentence(state: State): string {
   return step === null ? '' : stepText(step.facts, false, state.run);
 }
 
+/** Returns the event of the cursor's step if `chartSentence` tells it; 0 otherwise. */
+export function toldAboveChart(state: State): number {
+  if (chartedRow(state) === 0 || isCaptionAboutState(state)) return 0;
+  return openStep(state)?.event ?? 0;
+}
+
 /** Returns the caption, in which the state takes the place of whatever Story's rows say already. */
 export function captionBesideStory(state: State): string {
   const caption = currentCaption(state);

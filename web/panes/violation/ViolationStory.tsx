@@ -1,7 +1,8 @@
 /** Story's account of the run's leading violation: the verdict, and the numbered steps that lead to it. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import type { Explanation, ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goTo } from '../../run/controller.ts';
 import { hasBugsEnabled } from '../../run/bug-toggle.ts';
 import { withLibrary } from '../../run/load-library.ts';
@@ -88,9 +89,9 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
             )}
             {isOpen && step === last && <Anomalies />}
             {isOpen && step === last && knownBugs.length > 0 && (
-              <Suspense>
+              <LiveSuspense>
                 <BugEnding bugs={knownBugs} />
-              </Suspense>
+              </LiveSuspense>
             )}
             {isOpen && step === last && replays !== null && <FoldedReplays report={replays} />}
             {isOpen && step === last && !isPast && (

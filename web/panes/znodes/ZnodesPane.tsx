@@ -2,12 +2,13 @@
 import { Loading } from '../../browser/ui/Loading.tsx';
 import { MenuTrigger } from 'react-aria-components';
 import type { TreeViewModel } from '../../../src/view/znodes/view-model.ts';
-import { Suspense, useEffect, useRef, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
 import { lazyWithPreload } from '../../browser/preloadable.ts';
 import { useSize } from '../../browser/use-size.ts';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { stepFocus, useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
@@ -91,9 +92,9 @@ export function ZnodesPane(): ReactElement {
       </div>
       {hasCard && (
         <div className="znode-drawer">
-          <Suspense fallback={null}>
+          <LiveSuspense fallback={null}>
             <ZnodeCard />
-          </Suspense>
+          </LiveSuspense>
         </div>
       )}
     </>

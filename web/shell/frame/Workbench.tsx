@@ -1,8 +1,9 @@
 /** The workbench's panes, with dividers that resize them. */
-import { Suspense, useMemo, type ReactElement, type ReactNode } from 'react';
+import { useMemo, type ReactElement, type ReactNode } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Loading } from '../../browser/ui/Loading.tsx';
 import { Pane } from '../../browser/ui/Pane.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { closeEditor, maximize, showPane } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import { pruneLayout, type PaneLayout, type TabGroup } from '../../store/layout.ts';
@@ -121,9 +122,9 @@ function Content({ pane }: { readonly pane: PaneName }): ReactElement {
   const run = useStore((state) => state.run);
   return (
     <ErrorBoundary subject={run}>
-      <Suspense fallback={pane === 'timeline' ? null : <Loading />}>
+      <LiveSuspense fallback={pane === 'timeline' ? null : <Loading />}>
         <Component />
-      </Suspense>
+      </LiveSuspense>
     </ErrorBoundary>
   );
 }

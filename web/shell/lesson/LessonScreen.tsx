@@ -1,8 +1,9 @@
 /** The lesson page, with the parts of the workbench that it borrows. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { LessonPage } from '../../pages/learn/LessonPage.tsx';
 import { PANE_COMPONENTS } from '../catalog.ts';
 import { ErrorBoundary } from '../../browser/ui/ErrorBoundary.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import type { PaneName } from '../../store/panes.ts';
 import { useStore } from '../../store/store.ts';
 
@@ -18,9 +19,9 @@ function Pane({ name }: { readonly name: PaneName }): ReactElement {
   const run = useStore((state) => state.run);
   return (
     <ErrorBoundary subject={run}>
-      <Suspense fallback={null}>
+      <LiveSuspense fallback={null}>
         <Component />
-      </Suspense>
+      </LiveSuspense>
     </ErrorBoundary>
   );
 }

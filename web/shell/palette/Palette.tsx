@@ -2,10 +2,11 @@
  * The command palette. Its field is ready at once, so that no keystroke is lost while the commands and the search index
  * load.
  */
-import { lazy, Suspense, useState, type ReactElement } from 'react';
+import { lazy, useState, type ReactElement } from 'react';
 import { Autocomplete, Input, TextField } from 'react-aria-components';
 import { Icon } from '../../browser/icons.tsx';
 import { Modal } from '../../browser/ui/Modal.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { hasRunBar } from '../../store/visible-panes.ts';
 import { useStore } from '../../store/store.ts';
 import { PALETTE_TEXT } from '../../text/palette.ts';
@@ -36,9 +37,9 @@ function Search(): ReactElement {
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role, jsx-a11y/role-has-required-aria-props -- Input is an input, and Autocomplete adds aria-controls. */}
         <Input role="combobox" aria-expanded placeholder={PALETTE_TEXT.prompt} />
       </TextField>
-      <Suspense fallback={null}>
+      <LiveSuspense fallback={null}>
         <Results query={readPastedLink(query) === null ? query.slice(0, QUERY_LENGTH_MAX) : query} />
-      </Suspense>
+      </LiveSuspense>
       {showsRun && (
         <p className="palette-foot">
           {PALETTE_TEXT.examples.map(([text, example]) => (

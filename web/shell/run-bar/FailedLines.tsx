@@ -1,8 +1,9 @@
 /** The run bar's verdict when a line of the scenario fails. A click goes there, and tells why. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goToFailedLine } from '../../run/violation.ts';
 import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
 
@@ -15,9 +16,9 @@ export function FailedLines({ count }: { readonly count: number }): ReactElement
         <span>{FAILED_LINE_TEXT.count(count)}</span>
       </Button>
       <Popover title={FAILED_LINE_TEXT.why} placement="bottom end">
-        <Suspense fallback={null}>
+        <LiveSuspense fallback={null}>
           <Why count={count} />
-        </Suspense>
+        </LiveSuspense>
       </Popover>
     </DialogTrigger>
   );

@@ -1,8 +1,9 @@
 /** The bar below the site header, with everything that applies to the whole run. */
-import { lazy, Suspense, useRef, type ReactElement } from 'react';
+import { lazy, useRef, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { closeEditor, openEditor } from '../../run/navigate.ts';
 import { EnsembleSettings } from '../../panes/ensemble/settings/EnsembleSettings.tsx';
 import { hasSettingsInRunBar, isPaneVisible } from '../../store/visible-panes.ts';
@@ -67,9 +68,9 @@ function Actions(): ReactElement {
           <span>{RUN_BAR_TEXT.share}</span>
         </Button>
         <Popover title={RUN_BAR_TEXT.share} className="share" placement="bottom end">
-          <Suspense fallback={null}>
+          <LiveSuspense fallback={null}>
             <Share />
-          </Suspense>
+          </LiveSuspense>
         </Popover>
       </DialogTrigger>
     </div>

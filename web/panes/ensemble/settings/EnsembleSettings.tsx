@@ -1,9 +1,10 @@
 /** The buttons that set the ensemble's size, its traffic, its network, and chaos. */
-import { lazy, Suspense, type ReactElement } from 'react';
+import { lazy, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { Popover } from '../../../browser/ui/Popover.tsx';
 import { Switch } from '../../../browser/ui/Switch.tsx';
+import { LiveSuspense } from '../../../run/LiveSuspense.tsx';
 import { showPane, showPopup } from '../../../run/navigate.ts';
 import { usePopup } from '../../../run/use-popup.ts';
 import { isChaosOn } from '../../../store/state.ts';
@@ -30,22 +31,22 @@ export function EnsembleSettings(): ReactElement {
     <>
       <DialogTrigger {...usePopup('size')}>
         <Button hasMenu>{size}</Button>
-        <Suspense>
+        <LiveSuspense>
           <Popover title={ENSEMBLE_SIZE_TEXT.title} className="settings">
             <EnsembleSizeSettings />
           </Popover>
-        </Suspense>
+        </LiveSuspense>
       </DialogTrigger>
       {!hasPrograms && (
         <DialogTrigger>
           <Button icon="pen" className="ensemble-control" hasMenu aria-label={`${TRAFFIC_TEXT.title}: ${traffic}`}>
             <span>{traffic}</span>
           </Button>
-          <Suspense>
+          <LiveSuspense>
             <Popover title={TRAFFIC_TEXT.title} className="settings">
               <TrafficSettings />
             </Popover>
-          </Suspense>
+          </LiveSuspense>
         </DialogTrigger>
       )}
       <Button
