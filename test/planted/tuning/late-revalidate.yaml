@@ -4,7 +4,7 @@ origin: zookeeper
 source: https://issues.apache.org/jira/browse/ZOOKEEPER-710
 edits:
   - file: src/zookeeper/server/processors/final-request-processor.ts
-    old: 'if (isMoved(answer)) {'
+    old: 'if (closesAsMoved(ctx, answer)) {'
     new: 'if (false) {'
 scenario:
   clients: [{ name: alice, servers: 's1, s2', shuffle: false, timeout: 10s }]
