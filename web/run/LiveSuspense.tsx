@@ -15,7 +15,7 @@ export function LiveSuspense({ fallback, children }: Props): ReactElement {
   return <Suspense fallback={<Waiting onFrame={retry}>{fallback}</Waiting>}>{children}</Suspense>;
 }
 
-function Waiting({ onFrame, children }: { readonly onFrame: () => void; readonly children: ReactNode }): ReactNode {
+function Waiting({ onFrame, children }: { readonly onFrame: () => void; readonly children: ReactNode }): ReactElement {
   useEffect(() => subscribe(onFrame), [onFrame]);
-  return children;
+  return <>{children}</>;
 }

@@ -190,6 +190,7 @@ export const THESAURUS: readonly (readonly string[])[] = [
   ['teacher', 'instructor', 'professor'],
   ['web ui', 'site', 'website', 'web site', 'web server', 'webserver', 'web app'],
   ['eaddrinuse', 'port is in use', 'port in use', 'already in use', 'port is taken'],
+  ['my work', 'your work', 'my progress', 'your progress'],
   ['stop', 'quit', 'shut down', 'turn off'],
   ['ci', 'continuous integration', 'github actions'],
 ];

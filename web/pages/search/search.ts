@@ -79,10 +79,7 @@ const byScore = (a: RankedEntry, b: RankedEntry): number => b.score - a.score;
 /** Returns what a query is about. In "10%", only the unit says that, because the manual's example has another number. */
 function readSubjects(query: string): QueryPart[] {
   const text = query.replace(/\bhow (?:long|often)\b/i, '').replaceAll(/[\d.]+ ?%/g, 'percent');
-
-  // A server comes back up too, so only an object makes it the verb.
-  const words = splitIntoWords(text.replace(/\bback(?:ing)? up (?=my|our|your|the)/i, 'backup '));
-  const parts = splitQuery(words);
+  const parts = splitQuery(splitIntoWords(text));
   const subjects = parts.filter(({ said }) => !FILLER_WORDS.has(said));
   return subjects.length > 0 ? subjects : parts;
 }

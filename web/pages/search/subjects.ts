@@ -49,7 +49,7 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference/workbench#change-the-ensemble': 'add or remove a server in the browser, more servers, cluster size',
   'reference/workbench#set-the-traffic': 'add a client, stop the background requests, load, request rate',
   'reference/workbench#keep-your-work':
-    'autosave, restore my edits, local storage, backup of my work, move or transfer my progress to another computer, laptop, or browser',
+    'autosave, restore my edits, local storage, back up my work, backup, move or transfer my progress to another computer, laptop, or browser',
   'reference/workbench#share-a-link-or-a-picture': 'screenshot, export an image, download, send a run to someone',
   'reference/workbench#shortcuts':
     'keyboard, hotkeys, command palette, zoom the timeline, theme, dark mode, light mode',
