@@ -260,11 +260,16 @@ test('Why? names the earlier fault, the lost quorum, and the repair', () => {
 });
 
 test.for([
-  [{ cut: 'all except s3 > s3' }, 'leader-timeout'],
+  [{ cut: 'all except s3 > s3' }, 'timeout'],
   [{ pause: 's3' }, 'timeout'],
   [{ kill: 's3' }, 'election'],
 ] as const)('the outage after %j starts with the phase %s', ([line, phase]) => {
   expect(cardOf(playToCard([line])).parts[0]?.phase).toBe(phase);
+});
+
+test('with simple timing, a leader that hears nothing keeps pinging, so its own timeout comes first', () => {
+  const session = openAtFault(undefined, (text) => `${text.replace(/^timing: .*$/m, '')}\ntiming: simple\n`);
+  expect(cardOf(playToCard([{ cut: 'all except s3 > s3' }], session)).parts[0]?.phase).toBe('leader-timeout');
 });
 
 test('with realistic timing, the card of a short partition names the wait for TCP', () => {
