@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { zipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
 import { gradingReportJson, gradeJson } from '../../src/cli/lab/json.ts';
@@ -106,7 +107,7 @@ test.for([
   ['is missing', null, "isn't installed"],
   ["can't run", 'echo no namespaces >&2; exit 1', 'no namespaces'],
   ["doesn't start the interpreter", 'case "$*" in *true) exit;; esac; exit 1', 'known-good log.js'],
-] as const)('a class is refused if bubblewrap %s', async ([, script, why]) => {
+] as const)("a class or an archive is refused, but one directory isn't, if bubblewrap %s", async ([, script, why]) => {
   const [folder, bin] = [folderWith({ 'alice/log.js': 'process.exit();' }), newFolder()];
   if (script !== null) writeFileSync(join(bin, 'bwrap'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   vi.stubEnv('PATH', script === null ? bin : `${bin}:${process.env['PATH']}`);
@@ -114,8 +115,13 @@ test.for([
 
   const { code, out, err } = await grade(folder);
   expect({ code, out, err }).toEqual({ code: 2, out: '', err: expect.stringContaining(why) });
-  expect(err).toContain("--with ''");
+  expect(err).toMatch(/Ubuntu 24.04[^]*--with ''/);
   expect((await grade(folder, '--github')).code).toBe(1);
+  expect((await grade(join(folder, 'alice'))).code).toBe(1);
+
+  const archive = join(newFolder(), 'alice.zip');
+  writeFileSync(archive, zipSync({ 'log.js': Buffer.from('process.exit();') }));
+  expect(await grade(archive)).toMatchObject({ code: 2, err: expect.stringContaining(why) });
 });
 
 test('a --with command with an open quote is rejected', async () => {

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { gradingReportJson } from '../../src/cli/lab/json.ts';
 import { gradeLogLab } from '../../src/cli/workers/log-grader.ts';
 import { findSandboxProblem } from '../../src/cli/workers/student-sandbox.ts';
@@ -141,7 +141,7 @@ suite('labs in bubblewrap', BUBBLEWRAP, () => {
     expect(await firstStepPoints(classOf(files))).toEqual(Object.keys(files).map(() => 5));
   });
 
-  test("only a student's own program, or one graded with --with '', reaches files and the network", async () => {
+  test("only a program graded with --with '' reaches files and the network", async () => {
     const listener = createServer((socket) => socket.destroy());
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => void listener.close());
@@ -161,8 +161,24 @@ ${PYTHON}`;
     const folder = classOf({ 'ann/log.py': source });
     expect(await firstStepPoints(folder)).toEqual([5]);
     expect(await firstStepPoints(join(folder, 'ann'), '--secret', 'winter')).toEqual([5]);
+    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
     expect(existsSync(`${other}.new`)).toBe(false);
-    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([0]);
     expect(await firstStepPoints(folder, '--with', '')).toEqual([0]);
+  });
+
+  test("a class's programs have limited memory, but a student's own doesn't", async () => {
+    // The pages are never touched, so this takes no real memory.
+    const folder = classOf({ 'ann/log.py': `import mmap\nmmap.mmap(-1, 1 << 30)\n${PYTHON}` });
+    expect(await firstStepPoints(folder)).toEqual([0]);
+    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
+  });
+
+  test.runIf('found' in JDK)("a class's compiler can't see the grader's files", { tags: ['full'] }, async () => {
+    vi.stubEnv('CLASSPATH', classOf({ 'Private.java': 'class Private {}' }));
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    const folder = classOf({ 'ann/log.java': `${edited(starter('.java'), JAVA)}\nclass User { Private p; }` });
+    expect(await firstStepPoints(folder)).toEqual([0]);
+    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
   });
 });

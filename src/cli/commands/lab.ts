@@ -53,7 +53,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--jobs'))
     .addOption(sharedOption('--queue'))
     .addOption(sharedOption('--budget', 'for each submission; default: 10min of CPU time'))
-    .addOption(sharedOption('--with', "default with a class or --secret: bubblewrap; '' for none"))
+    .addOption(sharedOption('--with', "default: bubblewrap; '' for none"))
     .option('--student-depth <n>', 'which level of the directory holds the students, such as 2 for DIR/section/student')
     .addOption(outOption('<dir>', 'grades and failed runs to this directory, and resume from it if it exists'))
     .addOption(sharedOption('--csv'))

@@ -5,6 +5,7 @@ import { DURATION_FORM, parseDuration } from '../../base/duration.ts';
 import { isProgramLab, type Lab } from '../../lab/lab.ts';
 import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
 import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
+import type { LabTask } from '../../lab/sandbox/grade-task.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { OutputFlags } from '../io/printer.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -45,8 +46,7 @@ export interface Settings extends TraceFolder {
   readonly limitMs: number | null;
   /** Command line that wraps programs of lab 7, such as `docker run`; empty for none. */
   readonly around: string;
-  /** Whether those programs run in bubblewrap. */
-  readonly isSandboxed: boolean;
+  readonly sandbox: LabTask['sandbox'];
   readonly out: string | null;
   /** The steps of lab 7 to grade; null for all. */
   readonly steps: readonly number[] | null;
@@ -83,7 +83,7 @@ export function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Se
     ...parseRerunSettings(flags, false),
     traces: flags.out ?? null,
     around: flags.with ?? '',
-    isSandboxed: false,
+    sandbox: undefined,
     bugsOf: (student) => (secret === undefined ? null : assignBugs(student, secret, own)),
     practice: null,
   };

@@ -129,7 +129,7 @@ function makeTask({ lab, student, file, source, helpers }: StudentFile, settings
     seeds,
     isPractice: secret === '',
     ...(isProgramLab(lab) && settings.around !== '' ? { around: settings.around } : {}),
-    ...(isProgramLab(lab) && settings.isSandboxed ? { isSandboxed: true } : {}),
+    ...(isProgramLab(lab) && settings.sandbox !== undefined ? { sandbox: settings.sandbox } : {}),
     ...(helpers === undefined ? {} : { helpers }),
     ...(steps === null ? {} : { steps }),
     rerun,

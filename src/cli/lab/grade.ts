@@ -80,7 +80,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const rerunSettings = parseRerunSettings(flags, needsEveryEvent);
   const own = folder === '.' && submitted.length === 1 && flags.secret === undefined ? submitted[0] : undefined;
   const practice = own === undefined ? null : openPractice(own, flags, rerunSettings.isRerun, terminal);
-  const settings = { ...given, ...rerunSettings, practice, isSandboxed: chooseSandbox(selection, flags) };
+  const settings = { ...given, ...rerunSettings, practice, sandbox: chooseSandbox(selection, flags) };
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) {

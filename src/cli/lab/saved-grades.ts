@@ -20,7 +20,7 @@ const UNRECORDED_VERSIONS = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0
 
 /** Hashes everything that affects the points, which the sandbox doesn't. */
 export function gradeKey(task: LabTask, version = VERSION): string {
-  const graded = { ...task, isSandboxed: undefined };
+  const graded = { ...task, sandbox: undefined };
   return createHash('sha256')
     .update(JSON.stringify([version, graded, ...(task.lab === LOG_LAB.id ? [RUNS_REVISION] : [])]))
     .digest('hex');

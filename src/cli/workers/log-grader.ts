@@ -10,11 +10,11 @@ import { totalLogLabGrade, gradeLogSteps, unrunnableGrade } from '../../lab/repl
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { RESPONSE_TIMEOUT_MS } from './student-channel.ts';
-import { prepareStudentProgram, MissingToolError } from './student-command.ts';
+import { MissingToolError } from './student-command.ts';
 import { openProcessPool, type StudentCommand } from './student-process.ts';
-import { sandboxCommand } from './student-sandbox.ts';
+import { prepareLaunch } from './student-sandbox.ts';
 import { clearWorkspace, makeWorkspace, openEmptyFolder } from './student-workspace.ts';
-import { testWrapperCommand } from './student-wrapper.ts';
+import { testSandbox, testWrapperCommand } from './student-wrapper.ts';
 
 export type LogGradeResult = { readonly grade: Grade } | { readonly notJudged: string };
 
@@ -26,17 +26,15 @@ export async function gradeLogLab(
   const lab = labOfTask(task);
   assert(isProgramLab(lab), 'the task is for lab 7');
   const command = { around: task.around ?? '', workspace, patienceMs: RESPONSE_TIMEOUT_MS };
-  const { isSandboxed = false } = task;
   openEmptyFolder(workspace);
   try {
-    const bare = prepareStudentProgram(task, workspace.folder);
-    const argv = isSandboxed ? sandboxCommand(bare, workspace.folder) : bare;
+    const argv = prepareLaunch(task, workspace.folder);
     const verdict = await runLabChecks({ ...command, argv }, lab, task, onRuns);
 
     // A broken wrapper looks like a program that exits or prints garbage.
-    const isWrapped = isSandboxed || command.around !== '';
+    const isWrapped = task.sandbox !== undefined || command.around !== '';
     const isSuspect = isWrapped && verdict.failed.some((each) => each?.violation?.rule === 'I/O protocol');
-    const failure = isSuspect ? testWrapperCommand(task.file, command, isSandboxed) : null;
+    const failure = isSuspect ? testWrapperCommand(task.file, command, task.sandbox) : null;
     if (failure !== null) return { notJudged: failure };
 
     const late = verdict.failed.find((each) => each?.violation?.rule === 'response time limit') ?? null;
@@ -50,7 +48,10 @@ export async function gradeLogLab(
   } catch (error) {
     if (error instanceof MissingToolError) return { notJudged: error.message };
     if (!(error instanceof InputError)) throw error;
-    return { grade: unrunnableGrade(lab, error.message) };
+
+    // A broken sandbox looks like a program that doesn't compile.
+    const failure = task.sandbox === 'strict' ? testSandbox(task.file, task.sandbox) : null;
+    return failure === null ? { grade: unrunnableGrade(lab, error.message) } : { notJudged: failure };
   } finally {
     clearWorkspace(workspace);
   }

@@ -1,7 +1,4 @@
-/**
- * Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. This
- * happens outside any container, because compilers do not execute the program.
- */
+/** Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -16,10 +13,20 @@ export class MissingToolError extends Error {}
 
 type SourceFile = readonly [name: string, source: string];
 
-/** Writes the program into the folder and returns its command line. Throws InputError if it does not compile. */
+export type ProgramSource = Pick<LabTask, 'file' | 'source' | 'helpers' | 'around'>;
+
+/** The JVM's own defaults grow with the machine, and would exceed the sandbox's limit. */
+const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:CompressedClassSpaceSize=64m'];
+const JAVAC_OPTIONS = [...JVM_OPTIONS, '-Xmx256m'].map((option) => `-J${option}`);
+
+/**
+ * Writes the program into the folder and returns its command line. Throws InputError if it does not compile.
+ * `wrapCompiler` returns the command line that runs a compiler's.
+ */
 export function prepareStudentProgram(
-  { file, source, helpers = {}, around = '' }: Pick<LabTask, 'file' | 'source' | 'helpers' | 'around'>,
+  { file, source, helpers = {}, around = '' }: ProgramSource,
   folder: string,
+  wrapCompiler = (argv: readonly string[]): readonly string[] => argv,
 ): string[] {
   const node = around === '' ? process.execPath : 'node';
   const write = ([name, text]: SourceFile): string => {
@@ -37,10 +44,10 @@ export function prepareStudentProgram(
       ([name, text]) => name !== main[0] && !name.endsWith('_test.go') && !HAS_MAIN.test(text),
     );
     try {
-      compile(compiler, [...options, write(main)], file, folder);
+      compile(compiler, wrapCompiler([compiler, ...options, write(main)]), file, folder);
     } catch (error) {
       if (!(error instanceof InputError) || parts.length === 0) throw error;
-      compile(compiler, [...options, ...[main, ...parts].map(write)], file, folder);
+      compile(compiler, wrapCompiler([compiler, ...options, ...[main, ...parts].map(write)]), file, folder);
     }
   };
 
@@ -55,8 +62,8 @@ export function prepareStudentProgram(
       ];
     case '.java': {
       const main = mainClassOf(source);
-      build('javac', ['-proc:none', '-encoding', 'UTF-8', '-d', folder], [`${main}.java`, source]);
-      return ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xshare:auto', '-Xmx128m', '-cp', folder, main];
+      build('javac', [...JAVAC_OPTIONS, '-proc:none', '-encoding', 'UTF-8', '-d', folder], [`${main}.java`, source]);
+      return ['java', ...JVM_OPTIONS, '-Xshare:auto', '-Xmx128m', '-cp', folder, main];
     }
     case '.go':
       // Windows needs the extension, and other systems ignore it.
@@ -142,8 +149,9 @@ function compile(
   folder: string,
   limitMs = COMPILE_MS.first,
 ): void {
+  const [command = compiler, ...args] = argv;
   try {
-    execFileSync(compiler, argv, {
+    execFileSync(command, args, {
       cwd: folder,
       encoding: 'utf8',
       stdio: 'pipe',

@@ -2,11 +2,12 @@
 
 import { spawnSync } from 'node:child_process';
 import { extname } from 'node:path';
+import type { LabTask } from '../../lab/sandbox/grade-task.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { RESPONSE_TIMEOUT_MS, wrapperScript } from './student-channel.ts';
-import { MissingToolError, prepareStudentProgram } from './student-command.ts';
+import { MissingToolError } from './student-command.ts';
 import { openProcessPool, type StudentCommand } from './student-process.ts';
-import { sandboxCommand } from './student-sandbox.ts';
+import { prepareLaunch } from './student-sandbox.ts';
 import { clearWorkspace, makeWorkspace, openEmptyFolder } from './student-workspace.ts';
 
 /** Returns the shell's message if the command has a syntax error; null otherwise. */
@@ -42,20 +43,19 @@ const PROBES: Readonly<Record<string, { readonly file: string; readonly source: 
 export function testWrapperCommand(
   file: string,
   command: Omit<StudentCommand, 'argv'>,
-  isSandboxed: boolean,
+  sandbox: LabTask['sandbox'],
 ): string | null {
   const { around, workspace } = command;
   openEmptyFolder(workspace);
   const probe = PROBES[extname(file)] ?? JAVASCRIPT;
-  const bare = prepareStudentProgram({ ...probe, around }, workspace.folder);
-  const argv = isSandboxed ? sandboxCommand(bare, workspace.folder) : bare;
+  const argv = prepareLaunch({ ...probe, around, sandbox }, workspace.folder);
   const processes = openProcessPool({ ...command, argv }, true);
   try {
     const response = processes.take().ask('{}');
     if (!('protocolError' in response)) return null;
 
-    const wrapper = isSandboxed ? 'bubblewrap' : 'the --with command';
-    const program = isSandboxed ? probe.file : 'test program';
+    const wrapper = sandbox === undefined ? 'the --with command' : 'bubblewrap';
+    const program = sandbox === undefined ? 'test program' : probe.file;
     return `${wrapper} failed to run a known-good ${program}. It ${response.protocolError.replaceAll('\n', ' ')}`;
   } finally {
     processes.close();
@@ -63,10 +63,10 @@ export function testWrapperCommand(
 }
 
 /** Returns why a program in the language of `file` can't start in the sandbox; null if nothing speaks against it. */
-export function testSandbox(file: string): string | null {
+export function testSandbox(file: string, sandbox: LabTask['sandbox']): string | null {
   const workspace = makeWorkspace();
   try {
-    return testWrapperCommand(file, { around: '', workspace, patienceMs: RESPONSE_TIMEOUT_MS }, true);
+    return testWrapperCommand(file, { around: '', workspace, patienceMs: RESPONSE_TIMEOUT_MS }, sandbox);
   } catch (error) {
     // Without its toolchain, a program never starts. It's listed as not graded, and the rest of the class is graded.
     if (error instanceof MissingToolError) return null;

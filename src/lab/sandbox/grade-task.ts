@@ -21,8 +21,11 @@ export interface LabTask extends GradeTask {
   readonly definition?: LabFiles;
   /** Command that runs the student's program, such as that of a container; absent if the program is started directly. */
   readonly around?: string;
-  /** Whether the program runs in bubblewrap. */
-  readonly isSandboxed?: boolean;
+  /**
+   * Set if the program runs in bubblewrap. `strict` is for other people's code: it also compiles there, and limits the
+   * memory.
+   */
+  readonly sandbox?: 'basic' | 'strict' | undefined;
   /** The program's other source files by name. */
   readonly helpers?: Readonly<Record<string, string>>;
   /** The steps of lab 7 to grade; absent for all of the lab's. */
