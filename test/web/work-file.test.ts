@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseWorkFile } from '../../src/lab/work-file.ts';
+import { WORK_FILE_TEXT } from '../../web/text/work-file.ts';
 import { simulateBrowser, type SimulatedTab } from './simulated-tabs.ts';
 
 const KEPT = readFileSync('test/kept/work-file-0.17.0.json', 'utf8');
@@ -16,10 +17,16 @@ function open(tab: SimulatedTab, text: string) {
 
 test('a kept file opens whole, and a second time adds nothing', () => {
   const tab = simulateBrowser().openTab();
-  expect(open(tab, KEPT)).toEqual({ lessons: 1, scores: 1, programs: 1, drafts: 1 });
+  expect(open(tab, KEPT)).toMatchObject({ hasWarmUp: true, lessons: 1, scores: 1, programs: 1, drafts: 1 });
   expect(JSON.parse(tab.formatWorkFile())).toEqual(JSON.parse(KEPT));
   expect(tab.readProgress().finished).toEqual(['lessons/01-the-machine-in-both-pairs']);
-  expect(open(tab, KEPT)).toEqual({ lessons: 0, scores: 0, programs: 0, drafts: 0 });
+  expect(Object.values(open(tab, KEPT)).filter(Boolean)).toEqual([]);
+});
+
+test("a lesson's step counts as something added", () => {
+  const [from, to] = [simulateBrowser().openTab(), simulateBrowser().openTab()];
+  from.saveStep({ id: 'lessons/05-two-crowns', step: 2, steps: 9 }, []);
+  expect(WORK_FILE_TEXT.added(open(to, from.formatWorkFile()))).toMatch(/^It added 1 lesson step,/);
 });
 
 test('whatever two browsers have, a merge keeps every text, opens the latest, and keeps the best score', async () => {
@@ -38,11 +45,13 @@ test('whatever two browsers have, a merge keeps every text, opens the latest, an
     }
 
     const textsOf = (tab: SimulatedTab): string[] => tab.listWork('vote').map(({ text }) => text);
-    const all = new Set(tabs.flatMap(textsOf));
+    const graded = (tab: SimulatedTab): string[] => [tab.readBestScore('vote')?.source ?? []].flat();
+    const allOf = (tab: SimulatedTab): string[] => [...textsOf(tab), ...graded(tab)];
+    const all = new Set(tabs.flatMap(allOf));
     open(tabs[0]!, tabs[1]!.formatWorkFile());
 
     const merged = browsers[0]!.openTab();
-    expect(new Set(textsOf(merged))).toEqual(all);
+    expect(new Set(allOf(merged))).toEqual(all);
     expect(merged.readProgram('vote')).toBe(drawn.at(-1)![1].text);
     expect(merged.readBestScore('vote')?.points).toBe(Math.max(...drawn.map(([, { points }]) => points)));
   });

@@ -17,7 +17,10 @@ import {
 
 /** What a file had that this browser lacked. */
 export interface AddedWork {
+  readonly hasWarmUp: boolean;
   readonly lessons: number;
+  readonly steps: number;
+  readonly challenges: number;
   readonly scores: number;
   readonly programs: number;
   readonly drafts: number;
@@ -46,20 +49,41 @@ function toFileEntry(work: Work): WorkFile['entries'][number] {
 
 /** Adds the file's work to the browser's. Nothing that's stored is replaced, except a score by a better one. */
 export function mergeWorkFile(work: WorkFile): AddedWork {
-  const lessons = mergeProgress(work);
-  const scores = mergeScores(work);
+  const before = countProgress();
+  mergeProgress(work);
+  const after = countProgress();
+
   const added = mergeEntries(work);
+  const { scores, versions } = mergeScores(work);
 
   requestPersistentStorage();
   workStore.set({});
 
   const programs = added.filter(({ program }) => program !== undefined).length;
-  return { lessons, scores, programs, drafts: added.length - programs };
+  return {
+    hasWarmUp: after.hasWarmUp && !before.hasWarmUp,
+    lessons: after.lessons - before.lessons,
+    steps: after.steps - before.steps,
+    challenges: after.challenges - before.challenges,
+    scores,
+    programs: programs + versions,
+    drafts: added.length - programs,
+  };
 }
 
-/** Returns the number of newly finished lessons. */
-function mergeProgress({ hasWarmedUp, finishedLessons, bookmark, reachedSteps, solvedChallenges }: WorkFile): number {
-  const before = readSettingList('lessons').length;
+function countProgress(): Pick<AddedWork, 'hasWarmUp' | 'lessons' | 'steps' | 'challenges'> {
+  const countDistinct = (steps: readonly { readonly id: string; readonly step: number }[]): number =>
+    new Set(steps.map(({ id, step }) => `${id} ${step}`)).size;
+
+  return {
+    hasWarmUp: readSetting('warm-up') !== null,
+    lessons: readSettingList('lessons').length,
+    steps: countDistinct([...readReachedSteps(), readBookmark()].filter(isValidStep)),
+    challenges: countDistinct(listSolvedChallenges()),
+  };
+}
+
+function mergeProgress({ hasWarmedUp, finishedLessons, bookmark, reachedSteps, solvedChallenges }: WorkFile): void {
   for (const lesson of finishedLessons) addToSetting('lessons', lesson);
   for (const reached of reachedSteps) saveReachedStep(reached);
   for (const solved of solvedChallenges) saveChallenge(solved.id, solved.step);
@@ -69,18 +93,34 @@ function mergeProgress({ hasWarmedUp, finishedLessons, bookmark, reachedSteps, s
     saveReachedStep(bookmark);
     if (readSetting('bookmark') === null) saveBookmark(bookmark);
   }
-
-  return readSettingList('lessons').length - before;
 }
 
-function mergeScores({ scores }: WorkFile): number {
-  const better = scores.filter(({ lab, points, of }) => {
+/** Returns how many of the file's scores were better, and how many versions their code has added. */
+function mergeScores(work: WorkFile): { readonly scores: number; readonly versions: number } {
+  const added = { scores: 0, versions: 0 };
+  for (const { lab, ...score } of work.scores) {
     const best = readBestScore(lab);
-    return points <= of && (best === null || points / of > best.points / best.of);
-  });
 
-  for (const { lab, ...score } of better) saveScore(lab, score);
-  return better.length;
+    // Only one score stays, and each may have the only copy of its code.
+    if (best !== null && best.source !== score.source) {
+      keepAsVersion(lab, best.source);
+      if (keepAsVersion(lab, score.source)) added.versions += 1;
+    }
+
+    const { points, of } = score;
+    if (points <= of && (best === null || points / of > best.points / best.of)) {
+      saveScore(lab, score);
+      added.scores += 1;
+    }
+  }
+  return added;
+}
+
+/** Returns whether the version is new. It's undated, so that the lab still opens with the latest edit. */
+function keepAsVersion(program: string, text: string): boolean {
+  const isNew = !listWork(program).some((each) => each.text === text);
+  if (isNew) saveWork({ id: makeWorkId(), text, program }, UNDATED);
+  return isNew;
 }
 
 /** Returns the entries that were new. One that was edited in both browsers becomes two, each with its own time. */

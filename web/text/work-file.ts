@@ -1,21 +1,25 @@
 /** Text about the file in which a student takes their work along. */
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 
-type Counts = Readonly<Record<'lessons' | 'scores' | 'programs' | 'drafts', number>>;
+type Counted = 'lessons' | 'steps' | 'challenges' | 'scores' | 'programs' | 'drafts';
+type Counts = Readonly<Record<Counted, number>> & { readonly hasWarmUp: boolean };
 type Refusal = { readonly problem: 'not-json' | 'newer' } | { readonly problem: 'damaged'; readonly field: string };
 
 export const WORK_FILE_TEXT = {
   save: 'Save your work to a file',
   open: 'Open saved work',
   opened: 'The file’s work is in this browser',
-  added: ({ lessons, scores, programs, drafts }: Counts): string => {
+  added: ({ hasWarmUp, lessons, steps, challenges, scores, programs, drafts }: Counts): string => {
     const parts = [
+      ...(hasWarmUp ? ['the finished warm-up'] : []),
       ...(lessons === 0 ? [] : [pluralize(lessons, 'finished lesson')]),
+      ...(steps === 0 ? [] : [pluralize(steps, 'lesson step')]),
+      ...(challenges === 0 ? [] : [pluralize(challenges, 'solved challenge')]),
       ...(scores === 0 ? [] : [pluralize(scores, 'best score')]),
       ...(programs === 0 ? [] : [`${pluralize(programs, 'version')} of your code`]),
       ...(drafts === 0 ? [] : [pluralize(drafts, 'draft')]),
     ];
-    if (parts.length === 0) return 'It had no finished lesson, score, code, or draft that wasn’t here already.';
+    if (parts.length === 0) return 'It had no progress, score, code, or draft that wasn’t here already.';
 
     const versions =
       programs === 0 ? '' : ' If a lab still shows older code, open the newer code from its Other versions.';
