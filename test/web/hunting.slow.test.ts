@@ -6,9 +6,9 @@ import { makeHuntTotals } from '../../src/search/hunt/campaign.ts';
 import type { ChunkTask } from '../../src/search/hunt/chunk.ts';
 import { CANARY_MUTATION } from '../../src/search/hunt/hunt-state.ts';
 import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts';
-import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
+import { huntStore, isWorking } from '../../web/pages/hunt/hunt-store.ts';
 import { addCards, discardRefining } from '../../web/pages/hunt/refine-cards.ts';
-import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
+import { searchLonger, stopHunt, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
 import { RUN_GRID_CELLS_MAX, EMPTY_RUN_GRID, addRunOutcome } from '../../web/protocol/run-grid.ts';
 import { getState, update } from '../../web/store/store.ts';
 import { refinementText } from '../../web/text/hunt.ts';
@@ -175,7 +175,7 @@ test('Stop works while a worker hangs in the check of a change, or in the search
   chooseTarget('change');
   void submitHuntForm();
   expect(huntStore.get().phase).toBe('running');
-  stopSearching();
+  stopHunt();
   expect(huntStore.get().phase).toBe('over');
   const settings = { preset: 'fixed', mutations: ['mine@00000000'], properties: [] };
   huntStore.set({ order: { settings } as never });
@@ -184,12 +184,28 @@ test('Stop works while a worker hangs in the check of a change, or in the search
     settings as never,
   );
 
-  stopSearching();
+  stopHunt();
   await vi.advanceTimersByTimeAsync(2000);
   expect(huntStore.get().cards).toMatchObject([{ progress: null }]);
 
   const { found, refined } = huntStore.get().cards[0]!;
   expect(refinementText(found, refined, null)).toBe('It has 2 actions. The search for harm stopped early.');
+});
+
+test('the button means Stop while any counterexample is being refined, and Stop keeps them all', async () => {
+  vi.useFakeTimers();
+  const settings = { preset: '3.4.14', mutations: [], properties: [] };
+  const found = [1, 2].map((seed) => ({ seed, property: 'I-DUR', kind: '', brokenRule: null, mutations: [] }));
+  discardRefining();
+  huntStore.set({ phase: 'over', cards: [], changedRun: 'sought' });
+  addCards(found as never, settings as never);
+  onTestFinished(discardRefining);
+  expect(isWorking(huntStore.get())).toBe(true);
+
+  stopHunt();
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(huntStore.get().cards.map(({ refined }) => refined.seed)).toEqual([1, 2]);
+  expect([isWorking(huntStore.get()), huntStore.get().problem]).toEqual([false, '']);
 });
 
 test.for([

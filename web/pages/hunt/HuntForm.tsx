@@ -1,5 +1,14 @@
 /** Settings of a hunt, for the chosen target. */
-import { lazy, Suspense, useCallback, useEffect, useState, type ReactElement, type SubmitEvent } from 'react';
+import {
+  lazy,
+  Suspense,
+  useCallback,
+  useEffect,
+  useState,
+  type MouseEvent,
+  type ReactElement,
+  type SubmitEvent,
+} from 'react';
 import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { PROPERTY_IDS } from '../../../src/properties/catalog.ts';
 import { invariantLabel } from '../../../src/properties/names.ts';
@@ -20,23 +29,28 @@ import {
   SEEDS_MAX,
   wantsSweep,
 } from './form-values.ts';
-import { huntStore, isSearching } from './hunt-store.ts';
+import { huntStore, isWorking } from './hunt-store.ts';
 import { MutationPicker } from './MutationPicker.tsx';
-import { stopSearching, submitHuntForm } from './submit-hunt.ts';
+import { stopHunt, submitHuntForm } from './submit-hunt.ts';
 
 const ChangeFields = lazy(async () => ({ default: (await import('./ChangeFields.tsx')).ChangeFields }));
+
+/** After the first click, the button may mean the opposite. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1) event.preventDefault();
+}
 
 export function HuntForm(): ReactElement {
   const values = huntFormStore.use();
   const { target, mutations } = values;
   const hunt = huntStore.use();
-  const isRunning = hunt.target === target && isSearching(hunt);
+  const isRunning = hunt.target === target && isWorking(hunt);
   const run = useStore((state) => state.run);
   const [problem, setProblem] = useState('');
   const start = useCallback(() => void submitHuntForm().then(setProblem), []);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (isRunning) stopSearching();
+    if (isRunning) stopHunt();
     else start();
   };
 
@@ -64,7 +78,7 @@ export function HuntForm(): ReactElement {
           {target === 'scenario' && run !== null && <ScenarioFields run={run} />}
         </fieldset>
       )}
-      <button type="submit" className="btn primary big">
+      <button type="submit" className="btn primary big" onClick={ignoreSecondClick}>
         {isRunning ? HUNT_TEXT.stop : isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
       </button>
       {problem !== '' && (

@@ -114,6 +114,12 @@ export function isSearching({ phase, cards, order }: HuntViewState): boolean {
   return phase === 'running' || cards.some(seeksHarm);
 }
 
+/** Whether anything is still being worked out, which a new hunt would discard. */
+export function isWorking({ phase, cards, changedRun, alteredScenarios }: HuntViewState): boolean {
+  const isReplaying = changedRun === 'sought' || alteredScenarios === 'sought';
+  return phase === 'running' || isReplaying || cards.some(({ progress }) => progress !== null);
+}
+
 /** Returns the worst harm first, and each bug once. Workers can find the same one before the hunt has turned it off. */
 export function rankCards(cards: readonly CounterexampleCard[]): CounterexampleCard[] {
   const bugsOf = ({ refined }: CounterexampleCard): string => refined.mutations.join();

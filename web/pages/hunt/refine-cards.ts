@@ -18,6 +18,8 @@ let refiner: JobClient | null = null;
 let queue: HuntCounterexample[] = [];
 /** Ends the current refinement without its worker's answer; null if none is running. */
 let giveUp: (() => void) | null = null;
+/** Counterexamples that were still waiting at Stop. They're only explained. */
+const skipped = new WeakSet<HuntCounterexample>();
 
 /** `takeWorker` is called if no worker is refining yet. */
 export function addCards(
@@ -32,8 +34,13 @@ export function addCards(
   if (refiner === null) void refineAll(takeWorker(), settings);
 }
 
-/** Stops refining the current counterexample, and keeps the best file so far. */
+/** Stops refining, and keeps each counterexample's best file so far. */
 export function stopRefining(): void {
+  for (const found of queue) {
+    skipped.add(found);
+    changeCard(found, { progress: null });
+  }
+
   const current = giveUp;
   refiner?.finishEarly();
   setTimeout(() => giveUp === current && current?.(), STOP_GRACE_MS);
@@ -52,11 +59,14 @@ async function refineAll(mine: JobClient, settings: HuntSettings): Promise<void>
   refiner = null;
 }
 
+function changeCard(found: HuntCounterexample, changed: Partial<CounterexampleCard>): void {
+  huntStore.set({
+    cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)),
+  });
+}
+
 async function refine(helper: JobClient, found: HuntCounterexample, settings: HuntSettings): Promise<void> {
-  const change = (changed: Partial<CounterexampleCard>): void =>
-    huntStore.set({
-      cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)),
-    });
+  const change = (changed: Partial<CounterexampleCard>): void => changeCard(found, changed);
 
   const { subject, target } = huntStore.get();
   const seeksHarm = needsHarmSearch(found, settings);
@@ -70,6 +80,8 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
 
   try {
     refined = await new Promise((resolve, reject) => {
+      if (skipped.has(found)) return resolve(refined);
+
       giveUp = () => (helper.end(), resolve(refined));
       helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, onProgress).then(resolve, reject);
     });

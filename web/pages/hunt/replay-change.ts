@@ -49,9 +49,14 @@ export async function startReplays(): Promise<void> {
   mine.end();
 }
 
-export function discardReplays(): void {
+/** What the replays have already shown stays. */
+export function stopReplays(): void {
   replayer?.end();
   replayer = null;
+
+  const { changedRun, alteredScenarios } = huntStore.get();
+  if (changedRun === 'sought') huntStore.set({ changedRun: null });
+  if (alteredScenarios === 'sought') huntStore.set({ alteredScenarios: [] });
 }
 
 async function findComparedRun(

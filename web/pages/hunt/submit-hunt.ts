@@ -26,7 +26,7 @@ import {
 } from './form-values.ts';
 import { huntStore, IDLE_HUNT, isSearching, type HuntSubject, type HuntViewState } from './hunt-store.ts';
 import { discardRefining, stopRefining } from './refine-cards.ts';
-import { discardReplays } from './replay-change.ts';
+import { stopReplays } from './replay-change.ts';
 import { endHunt, prepareHunt, startHunt } from './run-hunt.ts';
 import { startSweep, stopSweep } from './run-sweep.ts';
 
@@ -75,20 +75,23 @@ export async function submitHuntForm(): Promise<string> {
 }
 
 /**
- * Stops the search for violations, whose counterexamples are still minimized. After that, it stops the search for their
- * harm.
+ * Stops the search for violations, whose counterexamples are still minimized. After that, it stops all other work, and
+ * keeps each counterexample as it is.
  */
-export function stopSearching(): void {
-  const hunt = huntStore.get();
-  if (hunt.phase === 'running') huntStore.set({ isStopped: true });
+export function stopHunt(): void {
+  if (huntStore.get().phase !== 'running') {
+    stopRefining();
+    return stopReplays();
+  }
+
+  huntStore.set({ isStopped: true });
   stopSweep();
   endHunt();
-  if (hunt.phase !== 'running' && isSearching(hunt)) stopRefining();
 }
 
 /** The page shows only the chosen target's search, so another one mustn't keep running. */
 export function switchTarget(target: HuntTarget, values: Partial<HuntFormValues> = {}): void {
-  stopSearching();
+  if (isSearching(huntStore.get())) stopHunt();
   chooseTarget(target, values);
 }
 
@@ -131,7 +134,7 @@ function restart(state: Partial<HuntViewState>): void {
   stopSweep();
   endHunt();
   discardRefining();
-  discardReplays();
+  stopReplays();
   huntStore.set({ ...IDLE_HUNT, ...state, phase: 'running' });
 }
 
