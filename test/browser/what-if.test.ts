@@ -153,6 +153,23 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
+  test('a chip edits the text in the editor, as one undo step', { tags: ['full'] }, async () => {
+    const page = await open('#what-if');
+    await dropText(page, EXPERIMENT);
+    await finished(page, 4);
+    await page.getByRole('button', { name: 'Edit scenario' }).click();
+    const editor = page.getByRole('textbox');
+    await editor.press('Control+Home');
+    await page.keyboard.press('End');
+    await page.keyboard.type('??');
+
+    await page.getByRole('button', { name: /^Remove.*stop/ }).click();
+    await finished(page, 2);
+    await titled(page, 'Which fault is worse???').waitFor();
+    await editor.press('Control+z');
+    expect(await editor.innerText()).toMatch(/worse\?\?\?[^]*kill, stop/);
+  });
+
   test('an experiment in the workbench offers to run all of its settings', { tags: ['full'] }, async () => {
     const page = await open('#s=experiments/failover');
     await page.getByRole('button', { name: 'Run them all' }).click();

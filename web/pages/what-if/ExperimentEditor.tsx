@@ -1,4 +1,5 @@
 /** Edits an experiment's scenario, with the completions of the workbench's editor. */
+import { isolateHistory } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -6,12 +7,13 @@ import { useCallback, useEffect, useRef, type ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { COMPLETION_EXTENSION } from '../../panes/editor/completion.ts';
 import { downloadBlob } from '../../panes/editor/download.ts';
-import { baseExtensions } from '../../panes/editor/editor-base.ts';
+import { baseExtensions, replaceEditorState } from '../../panes/editor/editor-base.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
+import { findTextChange } from '../../panes/editor/text-change.ts';
 import { addressOf } from '../../store/route.ts';
 import { EXPERIMENT_TEXT } from '../../text/what-if.ts';
-import { markExperimentAsRun, readExperimentDraft, saveExperimentDraft } from './draft.ts';
-import { changeExperiment } from './run-experiment.ts';
+import { readExperimentDraft, saveExperimentDraft } from './draft.ts';
+import { connectEditor, runEditedText } from './run-experiment.ts';
 
 interface Props {
   readonly id: string;
@@ -21,40 +23,64 @@ interface Props {
   readonly onRun: () => void;
 }
 
+/** Marks a change that a chip or another control made. */
+const CONTROL_EVENT = 'control';
+
 export function ExperimentEditor({ id, text, error, onRun }: Props): ReactElement {
   const view = useRef<EditorView | null>(null);
-  const afterRun = useRef(onRun);
-  useEffect(() => void (afterRun.current = onRun));
+  const latest = useRef({ id, text, onRun });
+  /** The text that last went from this editor to a run. */
+  const submitted = useRef<string | null>(null);
+  useEffect(() => void (latest.current = { id, text, onRun }));
+
   const run = useCallback(async (): Promise<void> => {
-    const edited = view.current?.state.doc.toString();
-    if (edited === undefined || !(await changeExperiment(edited))) return;
-    await markExperimentAsRun(id, edited);
-    afterRun.current();
-  }, [id]);
+    submitted.current = view.current?.state.doc.toString() ?? null;
+    if (submitted.current !== null && (await runEditedText(submitted.current))) latest.current.onRun();
+  }, []);
+
+  const createState = useCallback(
+    (doc: string): EditorState => {
+      const keepDraft = EditorView.updateListener.of(({ transactions, state }) => {
+        const isTyped = transactions.some((each) => each.docChanged && !each.isUserEvent(CONTROL_EVENT));
+        if (isTyped) saveExperimentDraft(latest.current.id, latest.current.text, state.doc.toString());
+      });
+      const base = baseExtensions(EXPERIMENT_TEXT.editor, () => void run());
+      return EditorState.create({ doc, extensions: [COMPLETION_EXTENSION, base, yaml(), keepDraft] });
+    },
+    [run],
+  );
 
   const mount = useCallback(
     (root: ShadowRoot) => {
-      const keepDraft = EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged) saveExperimentDraft(id, text, state.doc.toString());
-      });
-      const extensions = [
-        COMPLETION_EXTENSION,
-        baseExtensions(EXPERIMENT_TEXT.editor, () => void run()),
-        yaml(),
-        keepDraft,
-      ];
-
-      const made = new EditorView({
-        state: EditorState.create({ doc: readExperimentDraft(id) ?? text, extensions }),
-        root,
-        parent: root,
-      });
-
+      const doc = readExperimentDraft(latest.current.id) ?? latest.current.text;
+      const made = new EditorView({ state: createState(doc), root, parent: root });
       view.current = made;
-      return () => made.destroy();
+
+      const disconnect = connectEditor({
+        read: () => made.state.doc.toString(),
+        write: (edited) => {
+          submitted.current = edited;
+          const changes = findTextChange(made.state.doc.toString(), edited);
+          made.dispatch({ changes, userEvent: CONTROL_EVENT, annotations: isolateHistory.of('full') });
+        },
+      });
+
+      return () => {
+        disconnect();
+        made.destroy();
+      };
     },
-    [id, text, run],
+    [createState],
   );
+
+  // Its own text runs under a new address, and keeps its undo history. Any other address replaces both.
+  useEffect(() => {
+    const isOwnRun = text === submitted.current;
+    submitted.current = null;
+    if (view.current === null || isOwnRun) return;
+
+    replaceEditorState(view.current, createState(readExperimentDraft(id) ?? text));
+  }, [id, text, createState]);
 
   const save = (): void =>
     downloadBlob(

@@ -13,6 +13,11 @@ export function saveExperimentDraft(id: string, ran: string, text: string): void
   saveDraft(experimentKey(id), ran, text, { isEdited: text !== ran });
 }
 
+/** A control's change goes into the user's own text, but doesn't make a built-in experiment their work. */
+export function saveControlEdit(id: string, ran: string, text: string): void {
+  if (readDraft(experimentKey(id)) !== null) saveExperimentDraft(id, ran, text);
+}
+
 /** An edited experiment runs under a new address, where later edits continue the same entry. */
 export async function markExperimentAsRun(id: string, text: string): Promise<void> {
   moveDraft(experimentKey(id), experimentKey(await experimentIdOf(text)), { isEdited: false });

@@ -12,6 +12,7 @@ import {
 } from '../../../src/experiment/experiment.ts';
 import { crashedOutcome, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { pickRunToBlame, summarize, type Summary } from '../../../src/experiment/summary.ts';
+import { InputError } from '../../../src/scenario/input-error.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { showPage, showPane } from '../../run/navigate.ts';
 import { dismiss, notify } from '../../run/notify.ts';
@@ -20,6 +21,7 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import { getState } from '../../store/store.ts';
 import { EXPERIMENT_TEMPLATE, EXPERIMENT_TEXT } from '../../text/what-if.ts';
 import { jobFailureMessage, searchWorkerCount, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
+import { markExperimentAsRun, readExperimentDraft, saveControlEdit } from './draft.ts';
 
 interface OpenExperiment {
   /** Of the page that this belongs to; null before the first. */
@@ -30,6 +32,12 @@ interface OpenExperiment {
   readonly error: string | null;
   readonly isRunning: boolean;
   readonly secondsLeft: number | null;
+}
+
+interface OpenEditor {
+  readonly read: () => string;
+  /** Replaces the text as one undo step. */
+  readonly write: (text: string) => void;
 }
 
 const REDRAW_MS = 200;
@@ -56,6 +64,7 @@ let checker: JobClient | null = null;
 let requests = 0;
 /** The text of the latest change while it's being checked. */
 let pendingText: string | null = null;
+let editor: OpenEditor | null = null;
 let redrawTimer = 0;
 
 /** Opens and runs the experiment that a page's address names. Without an id, it offers an example to edit. */
@@ -78,7 +87,7 @@ export async function loadExperiment(id: string): Promise<void> {
  * Runs an edited text under a new address, so Back undoes the edit. If it has an error, the results stay. Resolves to
  * whether it runs.
  */
-export async function changeExperiment(text: string): Promise<boolean> {
+async function changeExperiment(text: string): Promise<boolean> {
   const request = ++requests;
   const { navigations } = getState();
   pendingText = text;
@@ -98,9 +107,48 @@ export async function changeExperiment(text: string): Promise<boolean> {
   return true;
 }
 
-/** Applies a control's change after the earlier ones, even if the page doesn't show those yet. */
+/** Like `changeExperiment`, but the user's stored text follows the experiment to its new address. */
+export async function runEditedText(text: string): Promise<boolean> {
+  const { id } = store.get();
+  const isRunning = await changeExperiment(text);
+  if (isRunning && id !== null) await markExperimentAsRun(id, text);
+  return isRunning;
+}
+
+/** Makes the controls edit this editor's text. Returns a function that ends that. */
+export function connectEditor(opened: OpenEditor): () => void {
+  editor = opened;
+  return () => void (editor = null);
+}
+
+/** Applies a control's change to the latest text, with any edits that weren't run, and runs the result. */
 export function editExperiment(edit: (text: string) => string): void {
-  void changeExperiment(edit(pendingText ?? store.get().text));
+  const { id, text } = store.get();
+  if (id === null) return;
+
+  // Running a text that can't be edited shows its error.
+  const latest = editor?.read() ?? pendingText ?? readExperimentDraft(id) ?? text;
+  const edited = tryEdit(edit, latest);
+
+  editor?.write(edited);
+  void runControlEdit(edited);
+}
+
+/** A change that can't run isn't stored, because no chip would show it. */
+async function runControlEdit(edited: string): Promise<void> {
+  if (!(await runEditedText(edited))) return;
+
+  const { id, text } = store.get();
+  if (id !== null) saveControlEdit(id, text, editor?.read() ?? text);
+}
+
+function tryEdit(edit: (text: string) => string, text: string): string {
+  try {
+    return edit(text);
+  } catch (error) {
+    if (error instanceof InputError) return text;
+    throw error;
+  }
 }
 
 /** Resolves to the experiment, or to its error. A check that's overtaken by another never settles. */
