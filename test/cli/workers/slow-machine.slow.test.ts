@@ -152,7 +152,19 @@ for n, line in enumerate(sys.stdin):
 `,
   );
 
-  const grader = startNode(['src/cli/zablab.mjs', 'lab', 'grade', folder, '--step', '1', '--runs', '1', '--json']);
+  const grader = startNode([
+    'src/cli/zablab.mjs',
+    'lab',
+    'grade',
+    '--with',
+    '',
+    folder,
+    '--step',
+    '1',
+    '--runs',
+    '1',
+    '--json',
+  ]);
   const out = text(grader.stdout);
 
   while (!existsSync(asked) && grader.exitCode === null) await pause(20);
