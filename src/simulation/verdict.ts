@@ -193,8 +193,10 @@ function eventOf({ violation }: PropertyReport): number {
   return violation?.event ?? 0;
 }
 
-/** Whether the run has all mutations that its scenario names. */
+/** Whether the run has all mutations that its scenario names. An empty list says that they're switched off. */
 export function hasOwnMutations({ scenario, mutations }: Run): boolean {
+  if (scenario.document.mutations?.length === 0) return false;
+
   return (scenario.document.mutations ?? []).every((name) => {
     const id = findMutation(name)?.id;
     return mutations.some((mutation) => mutation.id === id);

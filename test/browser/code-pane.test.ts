@@ -43,6 +43,17 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
+  test('Stop opens the bug that is being minimized', { tags: ['full'] }, async () => {
+    const page = await bench.open(FAILOVER, LAPTOP);
+    await openPanel(page, 'Code');
+    await page.locator('.try-bar .ui-switch').click();
+    await status(page, 'Replayed');
+    await button(page, 'Find a bug').click();
+    await status(page, 'Removing the faults');
+    await button(page, 'Stop').click();
+    await status(page, 'This run shows it');
+  });
+
   test("Find a bug counts its runs, and Stop says what it didn't try", { tags: ['full'] }, async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
     await openPanel(page, 'Code');

@@ -353,6 +353,46 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator(`.page[data-hash="${hash}"]`).waitFor();
   });
 
+  test('a choice in the run bar edits the text, which Save and Run then follow', async () => {
+    const page = await bench.open();
+    await dropText(page, 'name: Mine\npreset: 3.9.5\nscript:\n  - until: all serving\n');
+    await titled(page, 'Mine').waitFor();
+    await editor(page)
+      .or(page.getByRole('button', { name: 'Edit scenario' }))
+      .first()
+      .waitFor();
+    if (!(await editor(page).isVisible())) await openScript(page);
+
+    await page.getByRole('button', { name: 'Release 3.9.5' }).click();
+    await page.getByRole('menuitem', { name: '3.4.x' }).click();
+    await page.getByRole('menuitem', { name: '3.4.14' }).click();
+    await editor(page).getByText('3.4.14').waitFor();
+    const [download] = await Promise.all([page.waitForEvent('download'), editor(page).press('Control+s')]);
+    expect(readFileSync(await download.path(), 'utf8')).toContain('preset: 3.4.14');
+
+    await editor(page).press('Control+z');
+    await page.getByRole('button', { name: 'Release 3.9.5' }).waitFor();
+    await editor(page).press('Control+Shift+z');
+    await page.getByRole('button', { name: 'Release 3.4.14' }).waitFor();
+
+    await rewrite(page, 'name: Mine\npreset: 3.8.4');
+    await editor(page).press('Control+Enter');
+    await page.getByRole('button', { name: 'Release 3.8.4' }).waitFor();
+  });
+
+  test('a built-in scenario keeps its link and its switch through a choice', { tags: ['full'] }, async () => {
+    const page = await openAt(300, 'bugs/zookeeper-4643');
+    await openScript(page);
+    await page.getByRole('radio', { name: 'With the fix' }).click();
+    await editor(page).getByText('mutations: []').waitFor();
+    await editor(page).press('Control+Enter');
+    await page.getByText(/^Ran /).waitFor();
+    await page.waitForFunction(() => /s=bugs.*mutate=none/.test(location.hash));
+
+    await page.getByRole('radio', { name: 'With the bug' }).click();
+    await editor(page).getByText('mutations: []').waitFor({ state: 'detached' });
+  });
+
   test('Tab indents, and Escape before it leaves the editor', { tags: ['full'] }, async () => {
     const page = await openAt(100);
     await openScript(page);

@@ -13,6 +13,7 @@ const RUN = {
   hasGuide: false,
   ask: null,
   answer: null,
+  ownSeed: '1',
   preset: 'fixed',
   mutations: [],
   bugs: [],

@@ -19,7 +19,7 @@ export function searchInWorkers(
   onEnd: (end: FaultSearchEnd) => void,
 ): () => void {
   const workers = Array.from({ length: searchWorkerCount() }, startJobClient);
-  const progress = workers.map((): SearchProgress => ({ tries: 0, isMinimizing: false }));
+  const progress = workers.map((): SearchProgress => ({ tries: 0, found: null }));
   const stop = (): void => {
     for (const worker of workers) worker.end();
   };
@@ -33,7 +33,7 @@ export function searchInWorkers(
       progress[i] = sign;
       onProgress({
         tries: progress.reduce((sum, { tries }) => sum + tries, 0),
-        isMinimizing: progress.some((each) => each.isMinimizing),
+        found: progress.find((each) => each.found !== null)?.found ?? null,
         programs: mergeFindings(progress.map(({ programs }) => programs)),
       });
     };

@@ -143,6 +143,7 @@ export function runInfo(session: Session): RunInfo {
     ask: scenario.document.ask ?? null,
     answer: scenario.document.answer ?? null,
     seed,
+    ownSeed: scenario.document.seed ?? '1',
     preset,
     mutations: mutations.map(({ id }) => id),
     ...bugsOf(session),

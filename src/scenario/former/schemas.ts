@@ -1,10 +1,10 @@
 /** Schemas for the parts of a scenario in which a stored file may use former names. They yield today's names. */
 
 import * as z from 'zod/mini';
-import { commaListSchema, mapSchemaOutput, textSchema, withSchemaMetadata } from '../scalars.ts';
+import { commaListOrEmptySchema, mapSchemaOutput, textSchema, withSchemaMetadata } from '../scalars.ts';
 import { replaceBugCodes } from './bug-codes.ts';
 
-export const mutationsSchema = mapSchemaOutput(commaListSchema, replaceBugCodes);
+export const mutationsSchema = mapSchemaOutput(commaListOrEmptySchema, replaceBugCodes);
 export const bugListSchema = mapSchemaOutput(z.array(textSchema).check(z.minLength(1)), replaceBugCodes);
 
 const RENAMED_FIELDS = new Map([

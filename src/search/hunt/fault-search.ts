@@ -30,8 +30,8 @@ export interface FaultSearchResult {
 /** Progress of a search. */
 export interface FaultSearchProgress {
   tries: number;
-  isMinimizing: boolean;
   programs?: ProgramFindings | undefined;
+  /** Set as soon as a run fails, and again once it's minimized. */
   found: FaultSearchResult | null;
 }
 
@@ -55,7 +55,7 @@ export function startFaultSearch(
   first = 1,
   every = 1,
 ): RunningFaultSearch {
-  const search: FaultSearchProgress = { tries: 0, isMinimizing: false, found: null };
+  const search: FaultSearchProgress = { tries: 0, found: null };
   const play = (): StartingPoint =>
     event === null ? playScript(scenario, options) : playToEvent(scenario, options, event);
   return { search, steps: searchForks(search, scenario, play, first, every) };
@@ -78,13 +78,13 @@ function* searchForks(
 
     const { clicks, violation } = run;
     search.tries += 1;
-    search.isMinimizing = violation !== null;
     yield;
     if (violation === null) continue;
 
     const start = play();
     // The workbench can't show a violation that only the end of a run reveals.
-    if (replayClicks(start, clicks, violation) === null) continue;
+    search.found = replayClicks(start, clicks, violation);
+    if (search.found === null) continue;
 
     let fewest: readonly PlainMapping[] = clicks;
     // One pass may only halve a gap.

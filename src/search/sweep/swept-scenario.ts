@@ -1,5 +1,6 @@
 /** Prepares a scenario for a sweep. */
 
+import { withChoices } from '../../scenario/choices.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { isEarlierCounterexample } from '../../scenario/former/meanings-version.ts';
@@ -23,10 +24,7 @@ export function listSweepSeeds([first, last]: readonly [number, number] = SWEEP_
 
 /** Writes the choices of flags, a link, or the workbench into the text, so that each finding fails without them. */
 export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readonly ManualAction[]): string {
-  let text = normalizeWhitespace(own.source).replaceAll('\r\n', '\n');
-  for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const) {
-    if (chosen[key] !== undefined) text = setEntry(text, key, JSON.stringify(chosen[key]));
-  }
+  let text = withChoices(normalizeWhitespace(own.source).replaceAll('\r\n', '\n'), chosen);
 
   if (clicks.length > 0) {
     const all = clicksOf(readRunKeys(parseScenario(writeHuntedScript(own, {}, clicks), own.file)));

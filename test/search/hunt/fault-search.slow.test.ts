@@ -18,7 +18,14 @@ const EVENT = 700;
 test('with a bug enabled, the search finds a few clicks that make the current run violate an invariant', () => {
   const mutations = ['commit-with-minority'];
   const { search, steps } = startFaultSearch(parseScenario(text, FILE), { mutations }, EVENT);
-  while (steps.next().done !== true) expect(search.tries).toBeLessThan(200);
+  while (search.found === null && search.tries < 200) steps.next();
+
+  // Stop opens the run as it is before minimizing.
+  const early = search.found!;
+  const stopped = openSession({ text, file: FILE, overrides: { mutations }, clicks: early.clicks, event: early.event });
+  expect(frameAt(stopped, NOTHING).invariants.first).toMatchObject({ id: early.property, event: early.event });
+
+  expect([...steps].length).toBeGreaterThan(0);
   const { property, event, clicks } = search.found!;
   expect(clicks.length).toBeLessThanOrEqual(12);
   for (const { after } of clicks) expect(after).toBeGreaterThanOrEqual(EVENT);

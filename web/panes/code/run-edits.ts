@@ -9,7 +9,6 @@ import { createStore } from '../../browser/create-store.ts';
 import type { SourceError } from '../../protocol/assist.ts';
 import { pause, enqueuePaused, move } from '../../run/controller.ts';
 import { searchInWorkers, type FaultSearchEnd, type SearchProgress } from '../../run/fault-search-workers.ts';
-import { runJobInput } from '../../run/job-input.ts';
 import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
@@ -18,14 +17,15 @@ import { showViolation } from '../../run/violation.ts';
 import { getState } from '../../store/store.ts';
 import { keepsCodeInFront } from '../../store/story.ts';
 import { CODE_TEXT } from '../../text/code.ts';
-import { checkScenarioText, seedForEditedText } from '../editor/worker-requests.ts';
+import { editedRun, runToOpen } from '../editor/chosen-text.ts';
+import { checkScenarioText } from '../editor/worker-requests.ts';
 import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/draft.ts';
 import { clickOrigins, type State } from '../../store/state.ts';
 import { describeFindings, mergeFindings, type ProgramFindings } from '../../../src/search/hunt/program-findings.ts';
 
 interface RunningSearch {
   readonly stop: () => void;
-  /** Stops it, and says what it has tried. */
+  /** Stops it, and opens the failing run if it has one. Otherwise it says what it has tried. */
   readonly giveUp: () => void;
 }
 
@@ -85,9 +85,10 @@ function openEdited(
   event: number | null,
 ): Promise<boolean> {
   const { scenario } = getState();
-  const id = libraryScenarios().find((each) => each.text === text)?.id ?? null;
+  const source = runToOpen(text);
+  const id = libraryScenarios().find((each) => each.text === source.text)?.id ?? null;
   const origins = clicks === getState().clicks ? clickOrigins(getState()) : undefined;
-  const options = { ...scenario, id, text, seed: seedForEditedText(text), clicks, origins, event, plays: false };
+  const options = { ...scenario, ...source, id, clicks, origins, event, plays: false };
   return openFromDraft(draft, async () => (await replaceOpenRun(options)) === 'open');
 }
 
@@ -142,11 +143,12 @@ export async function findBug(): Promise<void> {
   pause();
   const { run } = getState();
   const earlier = searched.text === text ? searched : { runs: 0, programs: undefined };
-  let progress: SearchProgress = { tries: 0, isMinimizing: false };
+  let progress: SearchProgress = { tries: 0, found: null };
   const countRuns = (): number => earlier.runs + progress.tries;
 
   const giveUp = (): void => {
-    if (progress.isMinimizing || progress.tries === 0) return stopSearching();
+    if (progress.found !== null) return void onEnd({ found: progress.found, problem: '' });
+    if (progress.tries === 0) return stopSearching();
 
     searched = { text, runs: countRuns(), programs: mergeFindings([earlier.programs, progress.programs]) };
     stopSearching([CODE_TEXT.nothingFound(searched.runs), ...describeFindings(searched.programs, true)].join(' '));
@@ -155,7 +157,7 @@ export async function findBug(): Promise<void> {
   const onProgress = (latest: SearchProgress): void => {
     progress = latest;
     if (run !== getState().run) return stopSearching();
-    if (latest.isMinimizing) return showStatus(CODE_TEXT.minimizing);
+    if (latest.found !== null) return showStatus(CODE_TEXT.minimizing);
     if (latest.tries >= RUNS_PER_SEARCH) return giveUp();
     showStatus(CODE_TEXT.searching(latest.tries, RUNS_PER_SEARCH, latest.programs?.walks ?? 0));
   };
@@ -167,7 +169,7 @@ export async function findBug(): Promise<void> {
     showStatus(CODE_TEXT.found(countRuns()));
   };
 
-  const input = { ...runJobInput(getState()), text, seed: seedForEditedText(text), clicks: [], event: null };
+  const input = { ...editedRun(text), clicks: [], event: null };
   const stop = searchInWorkers({ ...input, first: earlier.runs + 1 }, onProgress, (end) => void onEnd(end));
   statusStore.set({ search: { stop, giveUp } });
   onProgress(progress);

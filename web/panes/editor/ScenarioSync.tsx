@@ -8,6 +8,10 @@ export function ScenarioSync(): null {
   const clicks = useStore((state) => state.clicks);
   const phase = useStore((state) => state.phase);
   const rejectedText = useStore((state) => state.rejectedText);
-  useEffect(() => syncDraftWithRun({ scenario, clicks, phase, rejectedText }), [scenario, clicks, phase, rejectedText]);
+  const run = useStore((state) => state.run);
+  useEffect(
+    () => syncDraftWithRun({ scenario, run, clicks, phase, rejectedText }),
+    [scenario, run, clicks, phase, rejectedText],
+  );
   return null;
 }

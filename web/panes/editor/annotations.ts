@@ -12,7 +12,8 @@ import type { ScenarioCheckResult } from '../../protocol/assist.ts';
 import { EDITOR_TEXT, lineResultText } from '../../text/editor.ts';
 import { errorBox, errorOffset, exampleRow, Widget, widgetBelowLine } from './error-box.ts';
 import { createLineWhy } from './line-why.ts';
-import { checkScenarioText, editedRun } from './worker-requests.ts';
+import { editedRun } from './chosen-text.ts';
+import { checkScenarioText } from './worker-requests.ts';
 import { createDomElement } from './editor-base.ts';
 
 export interface AnnotationEvents {

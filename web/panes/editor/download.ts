@@ -21,12 +21,12 @@ export async function downloadSession(): Promise<void> {
 
 /** Downloads the text under its own name, with the seed that Run would use. */
 export async function downloadScenario(text: string): Promise<void> {
-  const [{ withSeed }, { seedForEditedText }] = await Promise.all([
+  const [{ withSeed }, { editedRun }] = await Promise.all([
     import('../../../src/scenario/edit-entry.ts'),
-    import('./worker-requests.ts'),
+    import('./chosen-text.ts'),
   ]);
 
-  const seed = seedForEditedText(text);
+  const { seed } = editedRun(text);
   const file = scenarioFileName('.yaml', readHeaderField(text, 'name') || undefined);
   downloadBlob(new Blob([seed === null ? text : withSeed(text, seed)], { type: 'application/yaml' }), file);
 }

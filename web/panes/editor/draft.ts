@@ -1,7 +1,7 @@
 /**
  * The text that the scenario editor and the Code pane both edit, which persists while they're closed.
- * It always describes the open run, so each new action is appended to it. Typing,
- * switches, and actions share one undo history. Undoing a change that was run also runs the remaining text.
+ * It always describes the open run, so each new action or choice is written into it. Typing,
+ * switches, choices, and actions share one undo history. Undoing a change that was run also runs the remaining text.
  */
 import { insertNewlineKeepIndent, invertedEffects, isolateHistory, redo, undo } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
@@ -21,6 +21,7 @@ import { EDITOR_TEXT, lineResultText } from '../../text/editor.ts';
 import { annotationExtension, checkAgain, markChangedLine } from './annotations.ts';
 import { errorOffset } from './error-box.ts';
 import { checkScenarioText } from './worker-requests.ts';
+import { carryChoices, writeChosenText } from './chosen-text.ts';
 import { COMPLETION_EXTENSION } from './completion.ts';
 import { baseExtensions, replaceEditorState } from './editor-base.ts';
 import { downloadScenario } from './download.ts';
@@ -41,6 +42,16 @@ interface Draft {
   readonly said: string;
 }
 
+/** The open run, as far as the text already contains it. */
+interface KnownRun {
+  readonly text: string;
+  /** The scenario with the run's choices. */
+  readonly chosen: string;
+  readonly clicks: readonly ManualAction[];
+  /** The key of its saved draft. */
+  readonly key: string;
+}
+
 const draft = createStore<Draft>({ text: '', ran: '', errors: [], said: '' });
 export const useDraft = draft.use;
 export const getDraft = draft.get;
@@ -56,7 +67,7 @@ function keepEdit(isAction = false): void {
   const { text, ran } = draft.get();
   if (known === null || (text === ran && saved.readDraft(known.key) === null)) return;
   const hasOwnClicks = !isAction && text !== ran && text !== replaceClicksSection(text, known.clicks);
-  saved.saveDraft(known.key, known.text, text, { isEdited: text !== ran, hasOwnClicks, isRejected });
+  saved.saveDraft(known.key, known.chosen, text, { isEdited: text !== ran, hasOwnClicks, isRejected });
 }
 
 function rememberEditor(): void {
@@ -119,8 +130,7 @@ let state = EditorState.create({ extensions });
 let view: EditorView | null = null;
 /** What the margin shows. */
 let trial: { readonly text: string; readonly checked: ScenarioCheckResult } | null = null;
-/** Scenario and actions that the text already contains, and the key of its saved draft. */
-let known: { readonly text: string; readonly clicks: readonly ManualAction[]; readonly key: string } | null = null;
+let known: KnownRun | null = null;
 let knownChoices = 0;
 /** Number of runs started from this text that are still opening. Their scenario must not replace the text. */
 let openingRuns = 0;
@@ -178,23 +188,23 @@ function showRunInText(follows: boolean): void {
   if (view !== null) showPlayhead(view, checked === null ? NO_PLAYHEAD : findPlayhead(checked, getState()), follows);
 }
 
-/** Updates the text after another run was opened, an action was performed, or a file with an error was rejected. */
+/** Updates the text after another run was opened, an action or a choice was made, or a file with an error was rejected. */
 export function syncDraftWithRun({
   scenario,
+  run,
   clicks,
   phase,
   rejectedText,
-}: Pick<State, 'scenario' | 'clicks' | 'phase' | 'rejectedText'>): void {
+}: Pick<State, 'scenario' | 'run' | 'clicks' | 'phase' | 'rejectedText'>): void {
   if (phase === 'opening' || openingRuns > 0) return;
   const key = saved.scenarioKey(scenario);
+  const chosen = writeChosenText({ scenario, run });
   if (known?.text !== scenario.text || knownChoices !== saved.countDraftChoices()) {
-    known = { text: scenario.text, clicks, key };
+    known = { text: scenario.text, chosen, clicks, key };
     knownChoices = saved.countDraftChoices();
     loadScenario(known);
-  } else if (phase === 'ready' && JSON.stringify(known.clicks) !== JSON.stringify(clicks)) {
-    change(replaceClicksSection(draft.get().text, clicks));
-    known = { ...known, clicks };
-    draft.set({ ran: replaceClicksSection(scenario.text, clicks) });
+  } else if (phase === 'ready') {
+    followBranch(known, { ...known, chosen, clicks });
   }
 
   if (known.key !== key) {
@@ -211,11 +221,25 @@ export function syncDraftWithRun({
   void jumpToError();
 }
 
+/** Writes the shown branch's choices and actions into the text, as one undo step. */
+function followBranch(before: KnownRun, after: KnownRun): void {
+  const hasOtherChoices = before.chosen !== after.chosen;
+  const hasOtherClicks = JSON.stringify(before.clicks) !== JSON.stringify(after.clicks);
+  if (!hasOtherChoices && !hasOtherClicks) return;
+
+  const { text } = draft.get();
+  const withChoices = hasOtherChoices ? carryChoices(text, before.chosen, after.chosen) : text;
+  change(hasOtherClicks ? replaceClicksSection(withChoices, after.clicks) : withChoices);
+  known = after;
+  draft.set({ ran: replaceClicksSection(after.chosen, after.clicks) });
+  if (hasOtherChoices) keepEdit(true);
+}
+
 /**
  * An application's edits return whenever it opens in this tab, and a scenario's only after a reload. Either way, the
  * menu has them.
  */
-function loadScenario({ text, clicks, key }: NonNullable<typeof known>): void {
+function loadScenario({ chosen: text, clicks, key }: KnownRun): void {
   const found = saved.readDraft(key);
   const isResumed = found?.isEdited !== true || isAfterReload || (found.isRejected !== true && hasPrograms(text));
   const kept = isResumed ? found : null;
@@ -291,8 +315,8 @@ export async function openFromDraft(text: string, open: () => Promise<boolean>):
   openingRuns += 1;
   if (!(await open().finally(() => void (openingRuns -= 1)))) return false;
 
-  const { scenario, clicks } = getState();
-  const ran = replaceClicksSection(scenario.text, clicks);
+  const { clicks } = getState();
+  const ran = replaceClicksSection(writeChosenText(), clicks);
   change(text === draft.get().text ? ran : replaceClicksSection(draft.get().text, clicks), false);
   markAsRun(ran, '');
   return true;
@@ -304,7 +328,7 @@ function markAsRun(ran: string, said: string): void {
   const { text } = draft.get();
   if (known !== null && !isRejected) followLabRun(known.text, scenario.text);
   saved.moveDraft(known?.key ?? key, key, { isEdited: text !== ran });
-  known = { text: scenario.text, clicks, key };
+  known = { text: scenario.text, chosen: writeChosenText(), clicks, key };
   isRejected = false;
   draft.set({ said, ran });
   showRunInText(true);

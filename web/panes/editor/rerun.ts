@@ -15,7 +15,7 @@ import { isUnderWay, type Playback } from '../../store/playback.ts';
 import { getState } from '../../store/store.ts';
 import { isAtEnd } from '../../store/story.ts';
 import { describeChange, describeDivergence, SAME_RUN_TEXT } from '../../text/editor.ts';
-import { seedForEditedText } from './worker-requests.ts';
+import { runToOpen } from './chosen-text.ts';
 
 /**
  * - run: the user chose Run. Only this plays, and starts a lesson.
@@ -47,7 +47,9 @@ async function rerun(turn: Turn, request: RerunRequest): Promise<string | null> 
 
   const { text, before, cause } = request;
   const { scenario, cursor, clicks, lessonProgress } = getState();
-  const id = text === before ? scenario.id : null;
+  const source = runToOpen(text);
+  const change = { text: source.text, before: runToOpen(before).text, cause };
+  const id = change.text === change.before ? scenario.id : null;
   const events = comparedEvents(cursor.event);
   const old = await fetchHashes(events);
 
@@ -56,13 +58,11 @@ async function rerun(turn: Turn, request: RerunRequest): Promise<string | null> 
 
   const isOpen = await loadRun(turn, {
     id,
-    text,
-    seed: seedForEditedText(text),
-    overrides: scenario.overrides,
+    ...source,
     event: null,
     clicks: [],
     origins: replaceClicksSection(text, clicks) === text ? clickOrigins(getState()) : undefined,
-    isOwn: isOwnAfter(request, scenario),
+    isOwn: isOwnAfter(change, scenario),
     lesson: cause === 'run' ? null : formatLessonProgress(lessonProgress),
     plays: false,
   });

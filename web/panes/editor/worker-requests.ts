@@ -1,24 +1,10 @@
 /** Asks the worker about the editor's text. The answer is null if the worker fails. */
 import type { LineHistory } from '../../../src/explain/line/explain-line.ts';
 import type { EditorHint, SuggestionList } from '../../../src/scenario/completion.ts';
-import type { EditedRun, EditorRequest, EditorResult, ScenarioCheckResult } from '../../protocol/assist.ts';
+import type { EditorRequest, EditorResult, ScenarioCheckResult } from '../../protocol/assist.ts';
 import { getWorkerClient } from '../../run/connection.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
-import { getState } from '../../store/store.ts';
-
-/** The open run's seed applies to an edited text too, unless the edit changed `seed`. */
-export function seedForEditedText(text: string): string | null {
-  const { run, scenario } = getState();
-  return seedLine(text) === seedLine(scenario.text) ? (run?.seed ?? null) : null;
-}
-
-function seedLine(text: string): string {
-  return /^seed:.*$/m.exec(text)?.[0] ?? '';
-}
-
-export function editedRun(text: string): EditedRun {
-  return { text, seed: seedForEditedText(text), overrides: getState().scenario.overrides };
-}
+import { editedRun } from './chosen-text.ts';
 
 export async function checkScenarioText(text: string, continues = false): Promise<ScenarioCheckResult | null> {
   const result = await requestAssistance({ kind: 'check', continues, ...editedRun(text) });

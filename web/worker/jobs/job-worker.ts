@@ -132,8 +132,7 @@ async function faultSearch(
   const { event, first, every } = requested;
   const { scenario, options } = readRun(requested, 'scenario');
   const { search, steps } = startFaultSearch(scenario, options, event, first, every);
-  const report = (): void =>
-    sign({ tries: search.tries, isMinimizing: search.isMinimizing, programs: search.programs });
+  const report = (): void => sign(search);
   await runSteps(steps, report);
   report();
   return search.found;

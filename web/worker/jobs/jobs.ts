@@ -122,7 +122,7 @@ export interface Jobs {
   /** Compares a scenario's run with and without its bugs. */
   readonly compare: Job<{ readonly text: string }, never, ComparisonSummary | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */
-  readonly faultSearch: Job<FaultSearchInput, Omit<FaultSearchProgress, 'found'>, FaultSearchResult | null>;
+  readonly faultSearch: Job<FaultSearchInput, FaultSearchProgress, FaultSearchResult | null>;
   /** Finds the point at which a violation becomes likely. The result is null if the run violates no invariant. */
   readonly onset: Job<RunJobInput, OnsetAnalysisProgress, OnsetSummary | null>;
   /** Grades a student's program for a lab. */

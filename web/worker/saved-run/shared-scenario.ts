@@ -1,5 +1,6 @@
 /** Edits the scenario's own text so that it repeats the open run, at least up to the cursor. */
 import { formatDuration } from '../../../src/base/duration.ts';
+import { withChoices } from '../../../src/scenario/choices.ts';
 import { formatFlowYaml, replaceClicksSection } from '../../../src/scenario/click.ts';
 import { setEntry, withSeed } from '../../../src/scenario/edit-entry.ts';
 import { readScenarioYaml, withValues } from '../../../src/scenario/variables.ts';
@@ -15,8 +16,6 @@ export function writeSharedScenario(session: Session): string {
   const reached = Math.max(Math.floor(session.time), clicks.at(-1)?.at ?? 0);
   const seed = /^\d{1,15}$/.test(run.seed) ? run.seed : '1';
   const entries = {
-    // A lesson switches its own bugs on.
-    ...(document.beats === undefined && overrides),
     ...(seeds !== null && { seeds: `${seed}..${seed}` }),
     ...(reached > simulation.monitor.endsAt(false) && { until: formatDuration(reached) }),
   };
@@ -27,5 +26,6 @@ export function writeSharedScenario(session: Session): string {
     withSeed(withValues(replaceClicksSection(source, []), firstValues), run.seed),
   );
 
-  return replaceClicksSection(text, clicks);
+  // A lesson switches its own bugs on.
+  return replaceClicksSection(document.beats === undefined ? withChoices(text, overrides) : text, clicks);
 }
