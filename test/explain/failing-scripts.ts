@@ -488,12 +488,6 @@ const ROWS: readonly Row[] = [
     null,
   ],
   [
-    'children as a YAML list',
-    'clients: [alice]',
-    'until: all serving, alice: create /p, alice: create /p/a, alice: create /p/b, {alice: ls /p, expect: [a, b]}',
-    'any one of its items',
-  ],
-  [
     'an expiry that the follower missed',
     'clients: [{ name: alice, servers: [s1], timeout: 4s }]',
     'until: all serving, alice: create /a, {partition: [[s1, alice]]}, wait: 7s, {alice: get /a, expect: SESSIONEXPIRED}',

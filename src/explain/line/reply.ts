@@ -270,9 +270,6 @@ function accountForListing(view: Answered, children: readonly string[], wanted: 
   const pathTo = (name: string): string => resolveChild(view.path, name);
   const steps = znodeHistory(view, childrenTest(view.path));
 
-  // YAML reads [a, b] as two alternatives, although the user may have meant one listing.
-  const isSplit = wanted.length > 1 && wanted.every((name) => children.includes(name));
-  if (isSplit) return { cause: causeOf('split-listing', {}), steps };
   if (wanted.length > 1) return { cause: null, steps };
 
   const missing = names.find((name) => !children.includes(name));

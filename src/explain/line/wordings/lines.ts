@@ -22,7 +22,6 @@ export const LINE_WORDINGS = {
     `it last happened at ${shortTimeText(f.heldAt)}, before this line began to wait at ${shortTimeText(f.enteredAt)}${joined('. After that, ', because)}`,
   'run-limit': (f: RunLimit) => `the script needs more time, but ${describeRunLimit(f)}`,
   unmatchable: (f: { reason: string }) => `no packet could match, because ${f.reason}`,
-  'split-listing': () => 'a list after `expect` allows any one of its items, so write several children as "a, b"',
   'listed-path': (f: { path: string; name: string }) =>
     `a listing has names such as ${f.name}, but the line expects the whole path ${f.path}`,
   'listing-format': (f: { isEmpty: boolean }) =>
