@@ -44,8 +44,9 @@ export function describeStuckServer({ name, stalledThread }: StuckServer, tense:
 
 function describeFailures({ name, note }: FailingServer, tense: Tense): string {
   const deed = note.role === 'LEADING' ? 'stepping down' : 'giving up on its leader';
-  const { keep } = VERBS[tense];
-  return `the attempts to form a quorum ${keep} failing, with ${name} ${deed} because ${describeLeaveReason(note)}`;
+  const { keep, one } = VERBS[tense];
+  const reason = note.why === 'disk-full' ? `its disk ${one} full` : describeLeaveReason(note);
+  return `the attempts to form a quorum ${keep} failing, with ${name} ${deed} because ${reason}`;
 }
 
 function describeWait({ timer, names, peer, endsAt, lengthUs }: Wait, tense: Tense, now?: number): string {

@@ -2,7 +2,7 @@ name: Closing a session during its upgrade on the leader leaves no ephemeral zno
 about: >-
   Restates SessionUpgradeQuorumTest.testCloseSessionWhileUpgradeOnLeader.
 preset: master
-ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }
+ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true, request_throttle_max_requests: 100 }
 clients:
   - { name: alice, servers: s3 }
 script:
