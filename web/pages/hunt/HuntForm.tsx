@@ -17,7 +17,8 @@ import { pickFile } from '../../panes/editor/open-file.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { huntRequestStore } from '../../run/hunt-request.ts';
 import { openWorkbench } from '../../run/open-run.ts';
-import { useStore } from '../../store/store.ts';
+import { readDraft, scenarioKey } from '../../store/saved-draft.ts';
+import { getState, useStore } from '../../store/store.ts';
 import { HUNT_TEXT, METHOD_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
 import {
   chooseTarget,
@@ -46,8 +47,7 @@ export function HuntForm(): ReactElement {
   const hunt = huntStore.use();
   const isRunning = hunt.target === target && isWorking(hunt);
   const run = useStore((state) => state.run);
-  const [problem, setProblem] = useState('');
-  const start = useCallback(() => void submitHuntForm().then(setProblem), []);
+  const { problem, start } = useStart();
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     if (isRunning) stopHunt();
@@ -91,6 +91,20 @@ export function HuntForm(): ReactElement {
   );
 }
 
+/** A refusal lasts only until the settings or the open scenario change. */
+function useStart(): { readonly problem: string; readonly start: () => void } {
+  const values = huntFormStore.use();
+  const run = useStore((state) => state.run);
+  const [refusal, setRefusal] = useState({ problem: '', values, run });
+
+  const start = useCallback(() => {
+    const submitted = { values: huntFormStore.get(), run: getState().run };
+    void submitHuntForm().then((problem) => setRefusal({ problem, ...submitted }));
+  }, []);
+
+  return { problem: refusal.values === values && refusal.run === run ? refusal.problem : '', start };
+}
+
 function ReleaseField(): ReactElement {
   const { release } = huntFormStore.use();
   return (
@@ -120,10 +134,12 @@ function NoScenario(): ReactElement {
 
 function ScenarioFields({ run }: { readonly run: RunInfo }): ReactElement {
   const chosen = methodFor(huntFormStore.use(), run);
+  const hasUnrunEdits = readDraft(scenarioKey(useStore((state) => state.scenario)))?.isEdited === true;
   const isFixed = run.preset === 'fixed' && run.mutations.length === 0 && !run.hasPrograms;
   return (
     <>
       <p>{HUNT_TEXT.openScenario(run.name)}</p>
+      {hasUnrunEdits && <p className="muted small">{HUNT_TEXT.unrunEdits}</p>}
       {methodsFor(run).map((method) => (
         <label key={method} className="hunt-method">
           <input

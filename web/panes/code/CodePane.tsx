@@ -42,7 +42,6 @@ export function CodePane(): ReactElement {
   const shown = useMemo(() => {
     const onChange = (changed: string): void => {
       editDraft((draft) => withEditedFiles(draft, { [file]: normalizeSource(changed) }));
-      if (statusStore.get().error !== null) showStatus('');
     };
     return { name: file, source, onChange: isReadable && file !== HELPERS_FILE ? onChange : null };
   }, [file, isReadable, source]);
@@ -102,11 +101,17 @@ function listFiles(text: string): ProgramFiles {
   return { ...readProgramFiles(text), [HELPERS_FILE]: HELPERS_SOURCE };
 }
 
-/** "No violation so far" stops being true when playback reaches one, and every message does when another run opens. */
+/**
+ * "No violation so far" stops being true when playback reaches one, and every message does when another run opens. An
+ * error may be fixed by any edit.
+ */
 function useStatus(): Pick<ReturnType<typeof statusStore.get>, 'message' | 'error'> {
   const status = statusStore.use();
   const isCurrent = useStore((state) => status.run === state.run && status.verdict === verdictOf(state));
-  return isCurrent ? status : { message: '', error: null };
+  const { text } = useDraft();
+  if (!isCurrent) return { message: '', error: null };
+
+  return { message: status.message, error: status.draft === text ? status.error : null };
 }
 
 interface WaitingListProps {

@@ -35,6 +35,8 @@ interface EditStatus {
   readonly verdict: ReturnType<typeof verdictOf>;
   readonly message: string;
   readonly error: SourceError | null;
+  /** The text that has the error. */
+  readonly draft: string;
   /** Null unless a search is running. */
   readonly search: RunningSearch | null;
 }
@@ -46,6 +48,7 @@ export const statusStore = createStore<EditStatus>({
   verdict: 'fine',
   message: '',
   error: null,
+  draft: '',
   search: null,
 });
 
@@ -61,7 +64,7 @@ export function verdictOf({ invariants, live }: State): 'violated' | 'broken' | 
 }
 
 export function showStatus(message: string, error: SourceError | null = null): void {
-  statusStore.set({ run: getState().run, verdict: verdictOf(getState()), message, error });
+  statusStore.set({ run: getState().run, verdict: verdictOf(getState()), message, error, draft: getDraft().text });
 }
 
 function stopSearching(message = ''): void {
