@@ -15,6 +15,10 @@ export function joinWithAnd(names: readonly string[]): string {
   return names.length < 3 ? names.join(' and ') : `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
 }
 
+export function joinWithOr(names: readonly string[]): string {
+  return names.length < 3 ? names.join(' or ') : `${names.slice(0, -1).join(', ')}, or ${names.at(-1)}`;
+}
+
 /** Like `joinWithAnd`, but only counts the names after the first three. */
 export function joinFirstFew(names: readonly string[]): string {
   return joinWithAnd(names.length > 3 ? [...names.slice(0, 3), `${formatCount(names.length - 3)} more`] : names);
