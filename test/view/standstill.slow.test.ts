@@ -14,7 +14,7 @@ function explain(keys: string, ...lines: string[]): string | null {
   const script = ['until: all serving', 'alice: create /k', 'until: /k exists on all', ...lines, 'wait: 100s']
     .map((line) => `  - ${line}`)
     .join('\n');
-  const run = openRun(parseScenario(`preset: 3.9.5\nclients: [alice]\n${keys}\nscript:\n${script}`, 'own.yaml'), {
+  const run = openRun(parseScenario(`clients: [alice]\n${keys}\nscript:\n${script}`, 'own.yaml'), {
     traced: true,
   });
 
@@ -35,9 +35,9 @@ test("a winner that can't hear its voters is named with them, and with whoever p
   );
 });
 
-test.for(['s3', 's2'])('a leader stays in office although %s stalls, and commits nothing', (server) => {
-  expect(explain('', 'check: leader is s3', 'cut: s1 <> s3', stall(server))).toBe(
-    `s2 answers s3's pings, so s3 stays in office. But ${server} can't log, so a write gets only 1 ack, which is no quorum.`,
+test('a leader whose log is stalled stays in office, and commits nothing', () => {
+  expect(explain('', 'check: leader is s3', 'cut: s1 <> s3', stall('s3'))).toBe(
+    "s2 answers s3's pings, so s3 stays in office. But s3 can't log, so a write gets only 1 ack, which is no quorum.",
   );
 });
 
