@@ -173,12 +173,14 @@ ${PYTHON}`;
     expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
   });
 
-  test.runIf('found' in JDK)("a class's compiler can't see the grader's files", { tags: ['full'] }, async () => {
-    vi.stubEnv('CLASSPATH', classOf({ 'Private.java': 'class Private {}' }));
-    onTestFinished(() => void vi.unstubAllEnvs());
+  suite('labs in Java', JDK, () => {
+    test("a class's compiler can't see the grader's files", { tags: ['full'] }, async () => {
+      vi.stubEnv('CLASSPATH', classOf({ 'Private.java': 'class Private {}' }));
+      onTestFinished(() => void vi.unstubAllEnvs());
 
-    const folder = classOf({ 'ann/log.java': `${edited(starter('.java'), JAVA)}\nclass User { Private p; }` });
-    expect(await firstStepPoints(folder)).toEqual([0]);
-    expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
+      const folder = classOf({ 'ann/log.java': `${edited(starter('.java'), JAVA)}\nclass User { Private p; }` });
+      expect(await firstStepPoints(folder)).toEqual([0]);
+      expect(await firstStepPoints(join(folder, 'ann'))).toEqual([5]);
+    });
   });
 });
