@@ -26,6 +26,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForURL(/[#&]s=/);
     await page.goBack();
     await page.getByRole('button', { name: `Watch ${best}` }).click();
+    await page.waitForURL(/[#&]s=/);
     await page.getByRole('link', { name: 'Back to the problem' }).click();
     await page.getByRole('heading', { name: /The best vote/ }).waitFor();
     expect(await page.getByRole('checkbox', { name: best }).isChecked()).toBe(true);
