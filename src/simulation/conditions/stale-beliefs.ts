@@ -83,8 +83,12 @@ function describeDependence(
 function listStaleHolders(ensemble: Ensemble, parsed: Condition, { staleBeliefs, bindings }: WaitScope): string[] {
   if (staleBeliefs.length === 0) return [];
 
-  const current = new Set(listBeliefs(ensemble, parsed, bindings, () => true).map(({ id }) => id));
-  return listHolders(staleBeliefs.filter(({ id }) => current.has(id)));
+  const current = new Map(listBeliefs(ensemble, parsed, bindings, () => true).map(({ id, about }) => [id, about]));
+
+  // A server that begins to serve has a new belief.
+  const persists = ({ id, about }: Belief): boolean =>
+    about === 'election' ? current.get(id) === 'election' : current.has(id);
+  return listHolders(staleBeliefs.filter(persists));
 }
 
 function listHolders(beliefs: readonly Belief[]): string[] {

@@ -22,9 +22,10 @@ export interface Belief {
   /**
    * service: a server believes that it serves, or a client that it's served.
    * role: a server believes that it leads or follows.
+   * election: it believes that, but isn't serving.
    * contact: a client hasn't heard from its server since something came between them.
    */
-  readonly about: 'service' | 'role' | 'contact';
+  readonly about: 'service' | 'role' | 'election' | 'contact';
   /** A new process, epoch, or connection has another ID. */
   readonly id: string;
 }
@@ -46,7 +47,8 @@ export function listWrongServers(ensemble: Ensemble): Belief[] {
     // An election sets the state just before the role's incarnation begins.
     const term = stage === 'role' ? incarnation : incarnation + 1;
     const role: Belief = { holder: name, about: 'role', id: `${name} ${process} role ${term}` };
-    if (!isServing(ensemble, server)) return isElectedInVain(ensemble, server) ? role : [];
+    if (!isServing(ensemble, server))
+      return isElectedInVain(ensemble, server) ? [{ ...role, about: 'election' as const }] : [];
 
     const service: Belief = { holder: name, about: 'service', id: `${name} ${process} ${currentEpoch}` };
     return working.includes(node) ? role : [service, role];
