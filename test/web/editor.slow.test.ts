@@ -120,7 +120,7 @@ test("the margin shows each request's result, and marks lines that did nothing",
     'alice: create /a 1',
     'alice: create /a 1',
     'partition: [[leader]]',
-    'until: leader is LEADING',
+    'until: /a exists on leader',
   ];
   const more = ['alice: set /a 2', 'heal: all', 'heal: all', 'until: all serving'];
   const text = `name: Mine\nensemble: { servers: 5 }\nclients: [alice]\nscript:\n${[...lines, ...more].map((line) => `  - ${line}\n`).join('')}`;
