@@ -131,6 +131,18 @@ test('"missing" holds without a tree, but gets a warning', () => {
   expect(afterLock('kill: s1', 'check: /other missing on s2').warnings).toEqual([]);
 });
 
+test('a znode that arrives in a snapshot gets no warning about an empty tree', () => {
+  const script = [
+    'until: all serving',
+    'stop: s1',
+    'wipe: s1',
+    'alice: create /w',
+    'start: s1',
+    'until: /w exists on s1',
+  ];
+  expect(runText('clients: [{ name: alice, servers: s2 }]', script).result).toMatchObject({ ok: true, warnings: [] });
+});
+
 test('a failed stat gives the field that the line asked about', () => {
   expect(afterLock('{ alice: stat /lock, expect: version = 3 }').expectations.at(-1)?.found).toBe('version = 0');
 });

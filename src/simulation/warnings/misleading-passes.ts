@@ -23,6 +23,9 @@ function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceL
   if (condition === null || !conditionHolds(ensemble, condition, scope)) return null;
   if (readCondition(ensemble, condition, scope) === 'true') return null;
 
+  // A tree that's still arriving in a snapshot can have what was asked for.
+  if ((condition.is === 'node' && condition.exists) || (condition.is === 'session' && condition.known)) return null;
+
   const text = `"${written}" held on a server that had no tree loaded, which counts as an empty tree. Wait until that server is serving first`;
   return { kind: 'too-early', text, place };
 }
