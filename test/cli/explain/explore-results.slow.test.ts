@@ -192,6 +192,25 @@ test('a line below a wait for a watch event runs only after that event', async (
   expect(await results('NodeDeleted')).toEqual([expect.stringContaining('not sent')]);
 });
 
+test.for([
+  ['NodeDataChanged', true, [], null],
+  ['NodeDataChanged', false, [], 'fails in some order'],
+  ['NodeDataChanged', false, [{ bob: 'sync /' }], null],
+  ['NodeDeleted', true, [], "didn't end in any order"],
+  ['NodeDeleted', true, [{ bob: 'sync /' }], "didn't end in any order"],
+] as const)('a wait for %s is judged (watching first: %s, then %j)', async ([event, isFirst, rest, failure]) => {
+  const lines = [
+    { bob: 'get -w /x' },
+    ...(isFirst ? [{ until: 'bob is idle' }] : []),
+    { alice: 'set /x 1' },
+    { until: `bob received ${event} /x` },
+    ...rest,
+  ];
+
+  const { failures } = await explore(scenarioOf(lines, { clients: APART }));
+  expect(failures).toEqual(failure === null ? [] : [expect.stringContaining(failure)]);
+});
+
 test("a znode's data can't send control characters to the terminal", async () => {
   const stdin = scenarioOf([{ alice: 'set /x \u001B[31m' }, { alice: 'get /x' }], { clients: APART });
   expect((await zablab(['explore', '-'], { stdin })).out).toContain('get /x → "\\x1b[31m"');
