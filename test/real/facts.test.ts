@@ -6,6 +6,7 @@ import { notesOf } from '../../src/actions/note.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
 import type { RealServerObservation } from '../../src/ensemble/real-action.ts';
+import { realServerProgram } from '../../src/ensemble/real-server.ts';
 import { makeServerOptions, makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { serverContextOf } from '../../src/ensemble/views.ts';
 import { acceptsClients } from '../../src/gateway/status.ts';
@@ -18,6 +19,7 @@ function makeReal() {
   const ensemble = makeEnsemble(
     makeEnsembleSpec({
       servers: makeServerOptions(3).map((server, i) => (i === 0 ? { ...server, isReal: true } : server)),
+      realServerProgram,
     }),
   );
 
