@@ -19,6 +19,7 @@ import {
   retransmissionTime,
   reliableDelayOf,
 } from './link-path.ts';
+import { noteOverdue } from './network-note.ts';
 import type { Flow, InFlight, LinkEnd, LinkPart, Side } from './network-state.ts';
 import { scheduleLink } from './schedule.ts';
 import { nextRetransmission } from './tcp/backoff.ts';
@@ -81,6 +82,7 @@ export function closeLink(world: World, node: number, id: LinkId): void {
   if (side === -1) return;
 
   const link = own(world.parts, slot);
+  if (world.traced && world.record.input?.type === 'timeout') noteOverdue(world, link);
   closeSide(world, link, side, 'closed');
   wakeReader(world, link, side);
   wakeWriters(world, link, side);

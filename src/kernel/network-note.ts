@@ -62,6 +62,11 @@ export type NetworkNote =
    * delayed it.
    */
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })
+  /**
+   * Noted by a timeout that closes a connection: the oldest packet, in either direction, that nobody had read. `sent` is
+   * the event that sent it.
+   */
+  | (AboutPacket & { readonly type: 'packet-overdue'; readonly sent: number; readonly afterUs: number })
   /** Noted by the event that reads the reset. `other` is the node at the far end. */
   | { readonly type: 'connection-reset'; readonly other: number; readonly port: string; readonly why: ResetReason };
 
@@ -77,6 +82,21 @@ export function aboutPacket(link: Readonly<LinkPart>, side: Side, { type, zxid =
 
 export function noteNetwork({ record }: World, note: NetworkNote): void {
   record.notes.push(note);
+}
+
+/** No event causes a timeout, so this note is the only link to what held the connection up. */
+export function noteOverdue(world: World, link: Readonly<LinkPart>): void {
+  const due = ([0, 1] as const).flatMap((side) => {
+    const { items, head } = link.flows[side].queue;
+    const entry = items[head];
+    return entry === undefined ? [] : { side, entry };
+  });
+  const [oldest] = due.sort((a, b) => a.entry.cause - b.entry.cause);
+  if (oldest === undefined) return;
+
+  const { packet, cause: sent, sentAt } = oldest.entry;
+  const afterUs = world.now - sentAt;
+  noteNetwork(world, { type: 'packet-overdue', ...aboutPacket(link, oldest.side, packet), sent, afterUs });
 }
 
 /**

@@ -65,6 +65,7 @@ const REASONS: Readonly<Record<Reason['type'], true>> = {
   'packet-caught': true,
   'packet-dropped': true,
   'packet-retransmitted': true,
+  'packet-overdue': true,
   'connection-reset': true,
   'disk-failed': true,
 };

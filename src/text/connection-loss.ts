@@ -10,7 +10,7 @@ import { describeReasonCode } from './narration/zab.ts';
 export type ConnectionLoss =
   | { readonly why: 'cut-off' | 'client-paused' | 'expired' | 'moved' | 'bad-password' }
   | {
-      readonly why: 'partitioned' | 'paused' | 'down' | 'restarted' | 'starting' | 'redirected';
+      readonly why: 'partitioned' | 'paused' | 'down' | 'restarted' | 'starting' | 'redirected' | 'reconfigured';
       readonly server: string;
     }
   | { readonly why: 'crashed'; readonly server: string; readonly verb: Action['type'] }
@@ -43,16 +43,19 @@ const SERVER_CLOSE_TEXT: Readonly<Record<string, (server: string) => string>> = 
   'failed-handshake': (server) => `${server} couldn't establish a secure connection`,
 };
 
-const SERVER_FAULT_TEXT: Readonly<Partial<Record<Action['type'], string>>> = {
-  kill: 'was killed',
-  stop: 'was stopped',
-  'power-loss': 'lost power',
-  pause: 'was paused',
-};
+/** What happened to one server, and to several. */
+const SERVER_FAULTS = {
+  kill: ['was killed', 'were killed'],
+  stop: ['was stopped', 'were stopped'],
+  'power-loss': ['lost power', 'lost power'],
+  pause: ['was paused', 'were paused'],
+} as const;
+
+const SERVER_FAULT_TEXT: Readonly<Partial<Record<Action['type'], readonly [string, string]>>> = SERVER_FAULTS;
 
 /** Describes a past fault as a clause. */
 export function describeFault(fault: Action, w: NameLookup): string {
-  const done = SERVER_FAULT_TEXT[fault.type];
+  const done = SERVER_FAULT_TEXT[fault.type]?.[0];
   if (done !== undefined && 'node' in fault) return `${w.node(fault.node)} ${done}`;
   if (fault.type === 'partition' || fault.type === 'cut') return 'the network was partitioned';
   return `a \`${verbOfAction(fault)}\` fault${'node' in fault ? ` on ${w.node(fault.node)}` : ''}`;
@@ -73,7 +76,9 @@ export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 
     case 'down':
       return `${loss.server} ${is} ${loss.why}`;
     case 'crashed':
-      return `${loss.server} ${SERVER_FAULT_TEXT[loss.verb]}`;
+      return `${loss.server} ${SERVER_FAULT_TEXT[loss.verb]?.[0] ?? `${is} down`}`;
+    case 'reconfigured':
+      return `a reconfiguration changed ${loss.server}'s role or its leader`;
     case 'restarted':
       return `${loss.server} was restarted`;
     case 'starting':
@@ -98,7 +103,7 @@ export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 
     case 'ahead':
       return `it ${has} seen zxid ${loss.seen}, but ${loss.server} ${is} only at ${loss.last}`;
     case 'moved':
-      return `its session ${has} moved to another connection`;
+      return `the leader ${has} recorded another server as its session's owner`;
     case 'bad-password':
       return `the session's password ${is} wrong`;
     case 'rejected':
@@ -111,4 +116,32 @@ export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 
     default:
       return unreachable(loss);
   }
+}
+
+/** Why servers drop their clients: what one does, and what several do. */
+const DROPS = {
+  'no-leader': ['drops its clients while it has no leader', 'drop their clients while they have no leader'],
+  'stepped-down': ['drops its clients when it steps down', 'drop their clients when they step down'],
+  paused: ['is paused', 'are paused'],
+} as const;
+
+/** `silent` is a timeout without a known cause. */
+export type HangUpCause = keyof typeof DROPS | 'kill' | 'stop' | 'power-loss' | 'partitioned' | 'silent';
+
+interface HangUpGroup {
+  /** A list of their names. */
+  readonly servers: string;
+  readonly serverCount: number;
+  readonly clientCount: number;
+}
+
+/** Returns the predicate for one or more clients that lost their connections for the same reason. */
+export function describeHangUp(cause: HangUpCause, { servers, serverCount, clientCount }: HangUpGroup): string {
+  const [is, it, them] = clientCount === 1 ? ['is', 'it', 'it'] : ['are', 'they', 'them'];
+  const opening = `${is} disconnected because`;
+  if (cause === 'silent') return `${opening} ${it} heard nothing from ${servers}`;
+  if (cause === 'partitioned') return `${opening} a partition separates ${them} from ${servers}`;
+
+  const deeds = { ...SERVER_FAULTS, ...DROPS };
+  return `${opening} ${servers} ${deeds[cause][serverCount === 1 ? 0 : 1]}`;
 }

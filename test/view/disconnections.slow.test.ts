@@ -23,7 +23,7 @@ script: [until: all serving, until: alice is connected, ${faults}, wait: 8s]
   const [activity, eventLog] = [makeClientActivityLog(), makeEventLog()];
   const simulation = openSimulation(run, (ensemble) => {
     recordClientActivity(activity, ensemble);
-    logEvent(eventLog, ensemble, run.monitor);
+    logEvent(eventLog, ensemble, run.monitor, activity.trace);
   });
 
   advanceSimulation(simulation);

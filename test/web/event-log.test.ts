@@ -4,6 +4,7 @@ import { makeZxid } from '../../src/base/zxid.ts';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
 import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { threadKindOf } from '../../src/ensemble/thread-names.ts';
+import { makeTrace } from '../../src/ensemble/trace.ts';
 import { makeMeasurementState } from '../../src/measurements/state.ts';
 import { makeChecker } from '../../src/properties/checker.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -29,7 +30,7 @@ test('a stalled thread is marked as a fault on the timeline', () => {
     { type: 'unstall', node: 0, kind },
   ] as const) {
     performAction(ensemble, action);
-    logEvent(stalled, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) });
+    logEvent(stalled, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }, makeTrace());
   }
 
   expect(stalled.lanes.faultEvents).toMatchObject([{ label: 'Stall', node: 0 }]);
@@ -73,7 +74,7 @@ script:
   const run = openRun(parseScenario(text, 'hole.yaml'));
   const log = makeEventLog();
   runToEnd(run, (ensemble) =>
-    logEvent(log, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }),
+    logEvent(log, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }, makeTrace()),
   );
 
   const committed = committedUpTo(log, log.upTo);

@@ -1,7 +1,7 @@
 /** The sentences above a takeover's chart. Servers and clients that share a cause share one. */
 import { joinWithAnd } from '../../src/base/english.ts';
 import { compareText } from '../../src/base/text.ts';
-import { describeHangUp } from '../../src/text/narration/client.ts';
+import { describeHangUp } from '../../src/text/connection-loss.ts';
 import type { HangUp } from '../../src/view/live/hang-ups.ts';
 import type { StepFacts } from '../../src/view/live/steps.ts';
 import { reasonTopic, type TakeoverLead } from '../../src/view/live/story-entries.ts';

@@ -1,11 +1,9 @@
 /** What the history of a line's subject says, and the steps that all subjects share. */
 
-import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { listWrittenSettings } from '../../actions/restart-settings.ts';
 import { truncateText } from '../../base/text.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
-import type { FaultKind } from '../../text/narration/network.ts';
 import { causalStep, withoutEchoes, type CausalStep } from '../../view/causes/evidence.ts';
 import { changeAt } from '../../view/record/fault-changes.ts';
 import { onsetsAmong } from '../../view/record/fault-spans.ts';
@@ -48,40 +46,9 @@ export function stepsWhere(
   );
 }
 
-/** The events of the faults of these kinds that are in effect on a node. */
-export function faultsOn({ evidence }: Scene, node: number, kinds: readonly FaultKind[]): number[] {
-  const active = evidence.faultSnapshots.at(-1)?.active ?? [];
-  return active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : []));
-}
-
-/**
- * The latest action of one of these types up to an event, as a list of at most one event. With `node`, only on that
- * one.
- */
-export function lastFault(
-  { evidence }: Scene,
-  types: readonly Action['type'][],
-  upTo: number,
-  node?: number,
-): number[] {
-  const isOnNode = (action: Action): boolean => node === undefined || ('node' in action && action.node === node);
-  const snapshot = evidence.faultSnapshots.findLast(
-    ({ event, action }) => event <= upTo && action !== null && types.includes(action.type) && isOnNode(action),
-  );
-  return snapshot === undefined ? [] : [snapshot.event];
-}
-
 /** Whether the network blocks either direction. A machine without power is just as silent, but it isn't cut off. */
 export function isCut({ ensemble: { world } }: Scene, a: number, b: number): boolean {
   return isBlocked(world, a, b) || isBlocked(world, b, a);
-}
-
-/** The events of the faults that block messages between any two of these nodes. */
-export function cutsAmong({ evidence }: Scene, among: readonly number[]): number[] {
-  const obstacles = evidence.faultSnapshots.at(-1)?.obstacles ?? [];
-  return obstacles.flatMap(({ source, nodes, event }) =>
-    source === 'cut' && nodes.every((node) => among.includes(node)) ? event : [],
-  );
 }
 
 /** The faults and repairs on and between these nodes, except those that were over by event `since`. */

@@ -9,7 +9,8 @@ import { clientView, logView, serverAt, serverContextOf } from '../../ensemble/v
 import { isBlocked } from '../../kernel/link-path.ts';
 import { outstandingProposals } from '../../view/logs/proposals.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { cutsAmong, isCut } from './account.ts';
+import { cutsAmong, type Proof } from '../../view/facts/causes.ts';
+import { isCut } from './account.ts';
 import { explainBlockedPacket } from './caught-packets.ts';
 import { causeOf, describeCause, type CauseOf } from './cause.ts';
 import type { Scene } from './record.ts';
@@ -18,7 +19,7 @@ import type { MissingAck } from './wordings/acks.ts';
 
 interface SilentVoter {
   readonly missing: MissingAck;
-  readonly blames: readonly number[];
+  readonly blames: Proof;
 }
 
 /**

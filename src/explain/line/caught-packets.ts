@@ -11,6 +11,7 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import { findCatchOnset } from '../steps/drop-steps.ts';
 import type { RecordedNote } from '../steps/history.ts';
+import { proveCatch } from '../../view/facts/causes.ts';
 import { decisive, stepOf } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { Scene } from './record.ts';
@@ -74,10 +75,9 @@ export function explainClientTimeout(scene: Scene, event: number): Cause | null 
   return blocker === undefined ? null : blame(scene, blocker, blocker.note.port !== QUORUM_PORT);
 }
 
-function blame({ names, evidence }: Scene, caught: Catch, blockedOthers: boolean): Cause {
-  const onset = findCatchOnset(evidence.faultSnapshots, caught);
-  const facts = { deed: describePastCatch(caught.note, names), blockedOthers };
-  return causeOf('caught', facts, { blames: onset === undefined ? [] : [onset] });
+function blame(scene: Scene, caught: Catch, blockedOthers: boolean): Cause {
+  const facts = { deed: describePastCatch(caught.note, scene.names), blockedOthers };
+  return causeOf('caught', facts, { blames: proveCatch(scene, caught) });
 }
 
 /** Returns advice on what to write if the failed line was waiting for a reply that a caught packet kept back. */

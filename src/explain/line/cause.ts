@@ -4,6 +4,7 @@
  */
 
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Proof } from '../../view/facts/causes.ts';
 import { ACK_WORDINGS } from './wordings/acks.ts';
 import { CLIENT_WORDINGS } from './wordings/clients.ts';
 import { LINE_WORDINGS } from './wordings/lines.ts';
@@ -37,8 +38,8 @@ export interface Prospect {
 
 interface Links {
   readonly because: Cause | null;
-  /** The events of the faults that brought these facts about. */
-  readonly blames: readonly number[];
+  /** The faults that brought these facts about. */
+  readonly blames: Proof;
   readonly prospect: Prospect | null;
 }
 

@@ -9,7 +9,8 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
 import { needsLeaderToResume } from '../../zookeeper/server/connect-request.ts';
 import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
-import { cutsAmong, faultsAmong, isCut, lastFault, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
+import { cutsAmong, proveCause } from '../../view/facts/causes.ts';
+import { faultsAmong, isCut, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { explainMissingAcks } from './acks.ts';
 import { explainClientTimeout } from './caught-packets.ts';
 import { causeOf, type Cause } from './cause.ts';
@@ -211,10 +212,8 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
   const ends = { client: scene.names.node(node), server: scene.names.node(server) };
   const { why, session, reply } = lost.note;
   if (why === 'disconnected' || why === 'moved') {
-    return {
-      cause: causeOf('told-to-disconnect', ends, { blames: lastFault(scene, ['disconnect-client'], event) }),
-      steps,
-    };
+    const blames = proveCause({ ...scene, trace: scene.activity.trace }, event);
+    return { cause: causeOf('told-to-disconnect', ends, { blames }), steps };
   }
 
   if (why !== 'eof' && why !== 'reset' && why !== 'read-timeout' && why !== 'reply-too-long') {
@@ -237,8 +236,7 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
   }
 
   if (loss !== undefined && loss.reason.why !== 'left-quorum') {
-    const blames = loss.reason.why === 'restarted' ? lastFault(scene, ['restart'], event, server) : loss.faults;
-    return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames })), steps };
+    return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames: loss.faults })), steps };
   }
 
   // A read waits for the leader only behind a write of its session.
@@ -261,18 +259,19 @@ export function accountForDisconnect(now: Scene, { node, event }: Pick<Reply, 'n
   return { cause: lostBecause(because && causeOf('timed-out', ends, { because })), steps: context };
 }
 
-/**
- * Why a client's server left the quorum. An election that follows didn't cause that, so only a lasting obstacle counts.
- * Otherwise, the trace names the fault.
- */
+/** Why a client's server left the quorum. Its present trouble tells that only if it has the same faults behind it. */
 function explainLeaving(
   ends: { client: string; server: string },
-  { reason, faults }: ExplainedLoss,
+  { reason, faults, departure }: ExplainedLoss,
   outage: Cause | null,
 ): Cause {
   const left = { why: 'left-quorum', server: ends.server, fault: null } as const;
-  if (outage !== null && outage.blames.length > 0 && outage.kind !== 'silent-leader') {
+  const isSameTrouble =
+    outage !== null &&
+    outage.blames.some((fault) => faults.includes(fault)) &&
+    outage.blames.every((fault) => fault < (departure?.event ?? 0));
+  if (isSameTrouble && outage.kind !== 'silent-leader') {
     return causeOf('loss', { ...ends, loss: left }, { because: outage });
   }
-  return causeOf('loss', { ...ends, loss: reason }, { blames: faults });
+  return causeOf('loss', { ...ends, loss: reason }, { blames: faults.slice(-1) });
 }

@@ -120,7 +120,7 @@ function* findJointVerdict(
     if (isMeasured) return { needed: [], clause: `also fails ${subject} (${found?.replace(/;.*/, '')})` };
 
     // A cause that rests on one of these faults can't be why the line fails without them.
-    const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);
+    const blamed: readonly number[] = chainOf(account.cause).flatMap(({ blames }) => blames);
     const isBlamed = candidates.some(({ actions }) => actions.some(({ event }) => blamed.includes(event)));
     return { needed: [], clause: `also fails ${subject}${isBlamed ? ', but for another reason' : ''}` };
   }

@@ -6,10 +6,10 @@
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { findSessionTimeout } from '../../view/causes/session-timeout.ts';
-import { countUpToEvent } from '../../view/record/binary-search.ts';
-import type { FaultSnapshot } from '../../view/record/fault-spans.ts';
+import { faultActionAt } from '../../view/record/fault-spans.ts';
 import { lastHeard } from '../../view/record/session-contacts.ts';
-import { cutsAmong, isCut } from './account.ts';
+import { cutsAmong, proveBlocked } from '../../view/facts/causes.ts';
+import { isCut } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import { findNotes, listKnownServers, ownerName, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainOutage, explainStopped } from './servers.ts';
@@ -41,7 +41,8 @@ function explainLongPause(scene: Scene, session: string, leader: number): Cause 
 
   const pausedUs = now - pause.at;
   if (pausedUs <= owner.timeoutMs * 1000) return null;
-  return causeOf('unrelayed', { leader: scene.names.node(leader), pausedUs }, { blames: [pause.event] });
+  const blames = proveBlocked(scene, { listener: leader, peer: leader, since: pause.event, until: pause.event + 1 });
+  return causeOf('unrelayed', { leader: scene.names.node(leader), pausedUs }, { blames });
 }
 
 /** Why none of the servers that a client knows would take it; null if there's no single reason. */
@@ -129,31 +130,21 @@ function explainUnrelayed(scene: Scene, session: string, leader: number): Cause 
   if (heard !== null && heard.event > sent.event) return null;
 
   const opened = findNotes(scene, 'client-session', owner.node).at(-1)?.event ?? 0;
-  const snapshots = snapshotsSince(scene, heard?.event ?? opened);
-  const pauses = snapshots.flatMap(({ active }) =>
-    active.filter(({ kind, nodes }) => kind === 'paused' && nodes.includes(leader)),
-  );
-  const cuts = snapshots.flatMap(({ obstacles }) =>
-    obstacles.filter(({ source, nodes }) => source === 'cut' && nodes.includes(server) && nodes.includes(leader)),
-  );
+  const blames = proveBlocked(scene, { listener: leader, peer: server, since: heard?.event ?? opened, until: events });
+  const actions = blames.flatMap((event) => faultActionAt(evidence.faultSnapshots, event) ?? []);
 
   const facts = {
     client,
     server: names.node(server),
     leader: names.node(leader),
-    wasPaused: pauses.length > 0,
-    wasCut: cuts.length > 0,
+    wasPaused: actions.some((action) => action.type === 'pause' && action.node === leader),
+    wasCut: actions.some(({ type }) => type === 'cut' || type === 'partition'),
   };
 
-  return causeOf('unrelayed', facts, { blames: [...new Set([...pauses, ...cuts].map(({ event }) => event))] });
+  return causeOf('unrelayed', facts, { blames: facts.wasPaused || facts.wasCut ? blames : [] });
 }
 
 function explainCutOff(scene: Scene, client: number): Cause {
   const blames = scene.ensemble.servers.flatMap(({ node }) => cutsAmong(scene, [client, node]));
   return causeOf('cut-off', { client: scene.names.node(client), servers: [] }, { blames });
-}
-
-/** The snapshot that was current at an event, and all later ones. */
-function snapshotsSince({ evidence: { faultSnapshots } }: Scene, event: number): FaultSnapshot[] {
-  return faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, event) - 1));
 }

@@ -1,7 +1,7 @@
 /** Explains a lack of a leader by what the servers were waiting for. */
 
 import { findHoldup } from '../../view/live/holdup.ts';
-import { faultsOn } from './account.ts';
+import { faultsOn } from '../../view/facts/causes.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import type { Scene } from './record.ts';
 

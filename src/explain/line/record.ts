@@ -97,12 +97,13 @@ export function rewindScene(scene: Scene, event: number): Scene | null {
 
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] =>
     list.slice(0, countUpToEvent(list, event));
-  const { entries, hearings, faultSnapshots, disconnects } = scene.evidence;
+  const { entries, hearings, faultSnapshots, disconnects, details } = scene.evidence;
   const evidence = {
     entries: cut(entries),
     hearings: cut(hearings),
     faultSnapshots: cut(faultSnapshots),
     disconnects: cut(disconnects),
+    details: cut(details),
   };
 
   const commits = commitRecordUpTo(scene.commits, event);

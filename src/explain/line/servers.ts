@@ -22,17 +22,8 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { processStateOf } from '../../view/facts/processes.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import {
-  cutsAmong,
-  decisive,
-  faultsAmong,
-  faultsOn,
-  isCut,
-  lastFault,
-  stepOf,
-  stepsWhere,
-  type Account,
-} from './account.ts';
+import { cutsAmong, faultsOn, proveActions, type Proof } from '../../view/facts/causes.ts';
+import { decisive, faultsAmong, isCut, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { explainHoldup } from './holdup.ts';
 import { findNotes, type Scene } from './record.ts';
@@ -81,7 +72,7 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
   const [first] = running;
   if (isQuorumPossible(ensemble)) return explainVacancy(scene, running, subject);
 
-  const stops = (some: readonly ServerHandle[]): number[] =>
+  const stops = (some: readonly ServerHandle[]): Proof =>
     some.flatMap(({ node }) => explainStopped(scene, [node])?.blames ?? []);
   if (first === undefined) return causeOf('none-running', {}, { blames: stops(servers) });
 
@@ -99,7 +90,7 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
     // Without a cut, something else is in the way, such as a pending configuration.
     if (cuts.length === 0) return null;
 
-    const faults = findNotes(scene, 'acted').filter(({ event }) => cuts.includes(event));
+    const faults = findNotes(scene, 'acted').filter(({ event }) => cuts.some((cut) => cut === event));
     const isPartition = faults.every(({ note }) => note.action.type === 'partition');
     return causeOf('split', { ...size, isPartition }, { blames: cuts });
   }
@@ -236,7 +227,7 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
   const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
   const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
   const blames = alike.flatMap((node) =>
-    how === 'removed' ? lastFault(scene, ['remove'], Infinity, node) : faultsOn(scene, node, kinds),
+    how === 'removed' ? proveActions(scene, 0, (action) => action.type === 'remove' && action.node === node) : faultsOn(scene, node, kinds),
   );
   return causeOf('stopped', { names: alike.map(scene.names.node), how, exit }, { blames });
 }

@@ -1,5 +1,6 @@
 /** Explains why a session ended, or why it didn't. */
 
+import type { ClientName } from '../../actions/fields.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, type Expiry, type ExpiryDecision } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -7,7 +8,8 @@ import type { CausalStep } from '../../view/causes/evidence.ts';
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
 import { findSessionTimeout, takeoverStep, type SessionTimeout } from '../../view/causes/session-timeout.ts';
 import { isAbout } from '../../view/record/session-contacts.ts';
-import { decisive, faultsAmong, lastFault, stepsWhere, type Account } from './account.ts';
+import { proveActions } from '../../view/facts/causes.ts';
+import { decisive, faultsAmong, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import { explainGivingUp, explainHindrance, explainNoServer, explainSilence } from './heartbeats.ts';
 import { findNotes, isExpiryNote, ownerName, rewindScene, type Scene } from './record.ts';
@@ -108,7 +110,10 @@ export function accountForSessionEnd(scene: Scene, session: string): Account {
   if (decision === null) return { cause: null, steps: [] };
   if (!decision.isForced) return accountForTimeout(scene, session, decision);
 
-  const blames = lastFault(scene, ['expire'], decision.event);
+  const isOwn = (name: ClientName): boolean =>
+    'session' in name ? name.session === session : 'node' in name && name.node === scene.owners.get(session)?.node;
+  const expiries = proveActions(scene, 0, (action) => action.type === 'expire' && isOwn(action.client));
+  const blames = expiries.filter((event) => event <= decision.event).slice(-1);
   return { cause: causeOf('session-killed', facts, { blames }), steps: expirySteps(scene, decision.event) };
 }
 
@@ -186,7 +191,7 @@ function isAdrift({ kind }: Cause): boolean {
 /** The time at which a hindrance began. */
 function findOnset(scene: Scene, session: string, client: number, hindrance: Cause): number | undefined {
   if (!isAdrift(hindrance)) {
-    return scene.evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event))?.at;
+    return scene.evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.some((fault) => fault === event))?.at;
   }
 
   const states = findNotes(scene, 'client-state', client);

@@ -82,7 +82,7 @@ function listUnmentionedDeeds(
   if (isRace && (lateUs === null || lateUs <= RACE_US_MAX)) return [];
   if (needed.length > FAULTS_MAX && chain.length > 0 && !isSymptom(chain.at(-1))) return [];
 
-  const blamed = chain.flatMap(({ blames }) => blames);
+  const blamed: readonly number[] = chain.flatMap(({ blames }) => blames);
   const isMentioned = ({ actions }: NeededFault): boolean => actions.some(({ event }) => blamed.includes(event));
 
   // The other faults would only have done the same.

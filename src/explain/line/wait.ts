@@ -71,7 +71,7 @@ export function* explainWait(
       : [`With ${sufficientSpanText(lateUs)} more, and no further calls or faults, it would have held.`];
 
   const cause = describeCause(account.cause, outlook);
-  const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);
+  const blamed: readonly number[] = chainOf(account.cause).flatMap(({ blames }) => blames);
   return {
     cause: cause === null ? null : escapeControlChars(`${capitalizeSentence(cause, scene)}.`),
     ...shortenHistory([...account.steps, ...faults.filter((step) => blamed.includes(step.event)).map(decisive)]),

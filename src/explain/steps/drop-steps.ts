@@ -3,10 +3,11 @@
  * explanation has to say so.
  */
 
+import { proveCatch } from '../../view/facts/causes.ts';
 import { makesLate, type CaughtNote } from '../../kernel/network-note.ts';
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { packetName } from '../../text/narration/network.ts';
-import { findRuleOnset, type FaultSnapshot } from '../../view/record/fault-spans.ts';
+import { type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
 import type { ViolationEvidence } from './evidence.ts';
@@ -51,12 +52,8 @@ export function dropSteps(evidence: ViolationEvidence, concerned: readonly numbe
 
 /** Returns the event of the fault that caught a packet; undefined if that was before the record began. */
 export function findCatchOnset(
-  snapshots: readonly FaultSnapshot[],
-  { event, note }: RecordedNote<CaughtNote>,
+  faultSnapshots: readonly FaultSnapshot[],
+  caught: RecordedNote<CaughtNote>,
 ): number | undefined {
-  if (note.rule === null) return event;
-  if (note.action !== 'duplicate') return findRuleOnset(snapshots, note.rule);
-
-  // A duplicate is no obstacle, so the snapshots don't list its rule. That rule shares its pattern with its action.
-  return snapshots.find(({ action }) => action?.type === 'message-rule' && action.match === note.match)?.event;
+  return proveCatch({ evidence: { faultSnapshots } }, caught)[0];
 }

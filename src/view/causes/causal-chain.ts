@@ -14,7 +14,8 @@ import { isNarrated, describeNote } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { causalStep, faultStepsWithCatches, type CausalStep, type CauseEvidence } from './evidence.ts';
 import { expiryInEvent, explainExpiry } from './session-expiry.ts';
-import { explainTimeout, type RunHistory } from './timeouts.ts';
+import { proveTimeout } from '../facts/causes.ts';
+import type { RunHistory } from './timeouts.ts';
 
 /**
  * What started a chain of causes. person: a user's action in the web UI. client: a real client, outside the simulation.
@@ -56,7 +57,7 @@ export function walkCauses(
       return { events, reasons: explainExpiry(ensemble, expiry, evidence, names).steps, origin: 'timeout' };
     }
 
-    const faults = explainTimeout(history, event);
+    const faults = proveTimeout(history, event);
     if (faults !== null && faults.length > 0) {
       return { events, reasons: faultStepsWithCatches(evidence, faults, event.id, names), origin: 'timeout' };
     }

@@ -8,16 +8,13 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { NO_SESSION, type ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
-import { isServerParting } from './lost-role.ts';
 
 export interface ConnectionHistory {
   /** Everything below follows from these, so a branch can rebuild it. */
   readonly changes: ConnectionChange[];
   /** By node. */
   readonly clients: Map<number, ClientConnection>;
-  /** The events in which a server gave up on another one, with their notes. */
-  readonly partings: Map<number, readonly EventNote[]>;
-  /** How each server first left its role since it last served. */
+  /** How a server first left its role, by the event in which it had begun to serve. */
   readonly left: Map<number, Departure>;
   /** The event in which each server's process last started. */
   readonly started: Map<number, number>;
@@ -61,6 +58,8 @@ export interface ServerClose {
   readonly event: number;
   readonly why: string;
   readonly notes: readonly EventNote[];
+  /** The event in which the server had last begun to serve; null if it hadn't since it started. */
+  readonly servedAt: number | null;
 }
 
 type ConnectionChange = { readonly event: number; readonly node: number } & (
@@ -73,6 +72,7 @@ type ConnectionChange = { readonly event: number; readonly node: number } & (
 const ROUTINE_CLOSES: readonly string[] = ['client-closed', 'io-exception'];
 const SERVER_NOTES: readonly EventNote['type'][] = [
   'node-up',
+  'left-role',
   'serving',
   'session-invalid',
   'session-moved',
@@ -83,7 +83,6 @@ export function makeConnectionHistory(): ConnectionHistory {
   return {
     changes: [],
     clients: new Map(),
-    partings: new Map(),
     left: new Map(),
     started: new Map(),
     serving: new Map(),
@@ -112,7 +111,7 @@ export function recordConnections(history: ConnectionHistory, { world: { record 
   for (const note of notesOf(record)) {
     const close = findClose(note, record);
     if (close !== null) applyChange(history, { event, node, kind: 'close', ...close });
-    if (isServerParting(note) || SERVER_NOTES.includes(note.type)) {
+    if (SERVER_NOTES.includes(note.type)) {
       applyChange(history, { event, node, kind: 'note', note });
     }
   }
@@ -182,7 +181,7 @@ function endAttempt(connection: ClientConnection, now: number): ClientConnection
 function findClose(
   note: EventNote,
   record: EventRecord,
-): (Omit<ServerClose, 'event'> & { readonly link: number }) | null {
+): (Pick<ServerClose, 'why' | 'notes'> & { readonly link: number }) | null {
   const { input, effect } = record;
   if (note.type === 'connection-closed' && !ROUTINE_CLOSES.includes(note.why)) {
     return { link: note.link, why: note.why, notes: [...notesOf(record)] };
@@ -202,19 +201,17 @@ function findClose(
 function applyChange(history: ConnectionHistory, change: ConnectionChange): void {
   history.changes.push(change);
   if (change.kind === 'client') history.clients.set(change.node, change.connection);
-  else if (change.kind === 'close') history.closed.set(change.link, change);
+  else if (change.kind === 'close') history.closed.set(change.link, { ...change, servedAt: history.serving.get(change.node) ?? null });
   else applyServerNote(history, change.event, change.node, change.note);
 }
 
 function applyServerNote(history: ConnectionHistory, event: number, node: number, note: EventNote): void {
-  const { partings, left, started, serving, expired, rejected } = history;
+  const { left, started, serving, expired, rejected } = history;
   if (note.type === 'session-invalid' || note.type === 'session-moved') rejected.set(note.session, { event, note });
   if (note.type === 'session-expired') expired.set(note.session, event);
 
-  if (isServerParting(note)) partings.set(event, [...(partings.get(event) ?? []), note]);
-  if (note.type === 'left-role' && (left.get(node)?.event ?? 0) < (serving.get(node) ?? 0)) {
-    left.set(node, { event, note });
-  }
+  const servedAt = serving.get(node);
+  if (note.type === 'left-role' && servedAt !== undefined && !left.has(servedAt)) left.set(servedAt, { event, note });
 
   if (note.type === 'serving' && note.serving) serving.set(node, event);
   if (note.type === 'node-up') {

@@ -34,10 +34,22 @@ export interface CauseEvidence {
   readonly faultSnapshots: FaultSnapshot[];
   /** The events after which a client was without a connection. */
   readonly disconnects: { readonly event: number; readonly node: number }[];
+  /** The notes that link timeouts and elections to their causes, whether or not they're narrated. */
+  readonly details: EvidenceEntry[];
 }
 
+const DETAIL_NOTES: ReadonlySet<EventNote['type']> = new Set([
+  'left-role',
+  'handler-closed',
+  'connection-reset',
+  'packet-overdue',
+  'vote-adopted',
+  'elected',
+  'established',
+]);
+
 export function makeCauseEvidence(): CauseEvidence {
-  return { entries: [], hearings: [], faultSnapshots: [], disconnects: [] };
+  return { entries: [], hearings: [], faultSnapshots: [], disconnects: [], details: [] };
 }
 
 /** Records the latest event, for callers that don't keep an `EventLog`. */
@@ -50,13 +62,26 @@ export function recordCauseEvidence(evidence: CauseEvidence, ensemble: Ensemble)
 
 /** Records who could reach whom in the latest event. */
 export function recordConnectivity(
-  { hearings, faultSnapshots, disconnects }: Omit<CauseEvidence, 'entries'>,
+  { hearings, faultSnapshots, disconnects, details }: Omit<CauseEvidence, 'entries'>,
   ensemble: Ensemble,
 ): void {
   const { record } = ensemble.world;
   recordSessionContacts(hearings, ensemble);
   recordFaultSnapshot(faultSnapshots, ensemble);
   if (notesOf(record).some(isDisconnect)) disconnects.push({ event: record.id, node: record.node });
+
+  if (notesOf(record).some(isDetail)) {
+    details.push({ event: record.id, at: record.at, node: record.node, notes: notesOf(record).filter(isDetail) });
+  }
+}
+
+function isDetail({ type }: EventNote): boolean {
+  return DETAIL_NOTES.has(type);
+}
+
+export function detailsAt({ details }: CauseEvidence, event: number): readonly EventNote[] {
+  const entry = details[countUpToEvent(details, event) - 1];
+  return entry?.event === event ? entry.notes : [];
 }
 
 function isDisconnect(note: EventNote): boolean {

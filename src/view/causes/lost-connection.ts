@@ -1,30 +1,20 @@
-/**
- * Finds out why a client lost its connection, from the server's own reason, the state of the ensemble, and the faults
- * before it.
- */
+/** Finds out why a client lost its connection: the reason from the event that closed it, and the fault from its causes. */
 
 import type { Action } from '../../actions/action.ts';
 import type { ClientName } from '../../actions/fields.ts';
-import { notesOf } from '../../actions/note.ts';
+import { notesOf, type EventNote } from '../../actions/note.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { isClientCutOff } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
-import { clientView, findServer, serverView } from '../../ensemble/views.ts';
-import { isBlocked } from '../../kernel/link-path.ts';
+import { findServer, serverView } from '../../ensemble/views.ts';
 import { describeFault, type ConnectionLoss } from '../../text/connection-loss.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
-import { hasSession } from '../../zookeeper/server/session-table.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
-import { faultActionAt, findRuleOnset } from '../record/fault-spans.ts';
-import type { ClientConnection, ConnectionHistory, Departure, ServerClose } from './connection-history.ts';
-import { findFaultBehind } from './lost-role.ts';
-import { blockingFaults } from './obstacles.ts';
-import type { RecordedRun } from './timeouts.ts';
-
-/** A run's faults, and its state at the event that ended the connection. */
-type RunAtLoss = Omit<RecordedRun, 'trace'>;
+import { faultsOn, proveActions, proveBlocked, proveCause, proveRule, type Proof } from '../facts/causes.ts';
+import { faultActionAt, lastingOnsetsAt } from '../record/fault-spans.ts';
+import type { ConnectionHistory, Departure, ServerClose } from './connection-history.ts';
+import { findUnanswered, type RecordedRun } from './timeouts.ts';
 
 export interface LostConnection {
   /** Endpoint of the client: its node, its application, or the node that stands for all real clients. */
@@ -47,97 +37,70 @@ export interface LostConnection {
 
 export interface ExplainedLoss {
   readonly reason: ConnectionLoss;
-  /** The events of the faults that the trace links to it. */
-  readonly faults: readonly number[];
+  /** The reason names the last of these. */
+  readonly faults: Proof;
   /** Set if the server dropped its clients because it left its role. */
   readonly departure?: Departure;
 }
 
-/** Reasons that follow from something else, which makes a better explanation if it's known. */
-const CONSEQUENT_CLOSES: readonly string[] = [
-  'not-serving',
-  'server-shutdown',
-  'session-closed',
-  'expired',
-  'client-silent',
-];
 /** Size of a setWatches request without its paths. */
 const SET_WATCHES_BYTES = 28;
 
 /** A thread's few steps take less than this. */
 const AT_ONCE_US = 1000;
 
-/** The last third of the read timeout, as a share of the session's. */
-const LATE_SHARE = 2 / 9;
-
-const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss'];
+const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss', 'restart'];
 
 /**
  * Says why the latest event ended a simulated client's connection, or its attempt to connect. Returns null if there's
  * no evidence for any cause.
  */
 export function explainClientLoss(
-  run: RunAtLoss,
+  run: RecordedRun,
   client: number,
   history: ConnectionHistory,
   watchesToRestore: LostConnection['watchesToRestore'] = () => [],
 ): ExplainedLoss | null {
   const own = history.clients.get(client);
   if (own === undefined) return null;
-  if (isPauseToBlame(run, client, own)) return blame({ why: 'client-paused' }, [own.pause]);
 
-  const isCutOff = isClientCutOff(run.ensemble, client);
-  const found = explainLostConnection(run, { ...own, client, connection: null, isCutOff, watchesToRestore }, history);
-  return found !== null && isTooLateToBlame(run, client, found.faults) ? null : found;
+  const { record, now } = run.ensemble.world;
+  const notes = notesOf(record);
+  const loss = { ...own, client, connection: null, isCutOff: isClientCutOff(run.ensemble, client), watchesToRestore };
+  if (!notes.some(isClientTimeout)) return explainLostConnection(run, loss, history);
+
+  // A client that gives up as soon as it resumes has had no chance to send anything.
+  const pause = now - (own.resumedAt ?? -Infinity) <= AT_ONCE_US ? own.pause : null;
+  const since = pause ?? findUnanswered(run, { ...record, notes }, own.server)?.since;
+  return since === undefined ? null : explainSilence(run, loss, since);
 }
 
-/**
- * A client pings halfway through its read timeout. If all the faults came well after that, the server had fallen silent
- * without them.
- */
-function isTooLateToBlame({ ensemble, evidence }: RunAtLoss, client: number, faults: readonly number[]): boolean {
-  const { record, now } = ensemble.world;
-  if (!notesOf(record).some((note) => note.type === 'client-state' && note.why === 'read-timeout')) return false;
-
-  const lateFrom = now - clientView(ensemble, client).timeoutMs * 1000 * LATE_SHARE;
-  const struck = evidence.faultSnapshots.filter(({ event }) => faults.includes(event));
-  return struck.length > 0 && struck.every(({ at }) => at > lateFrom);
-}
-
-/** A client that gives up as soon as it resumes, without sending anything, was paused through its timeout. */
-function isPauseToBlame(
-  { ensemble, evidence }: RunAtLoss,
-  client: number,
-  own: ClientConnection,
-): own is ClientConnection & { pause: number } {
-  const { pause, server, link, resumedAt = -Infinity } = own;
-  if (pause === null || link !== -1 || ensemble.world.now - resumedAt > AT_ONCE_US) return false;
-
-  // The server may already have been silent when the pause began.
-  const [first] = blockingFaults(evidence.faultSnapshots, [
-    { listener: client, peer: server, since: pause, until: ensemble.world.events },
-  ]);
-  return first === undefined || first >= pause;
+function isClientTimeout(note: EventNote): boolean {
+  const isLoss = note.type === 'client-state' || note.type === 'client-attempt-failed';
+  return isLoss && (note.why === 'read-timeout' || note.why === 'connect-timeout');
 }
 
 /** Returns null if there is no evidence for any cause. */
 export function explainLostConnection(
-  run: RunAtLoss,
+  run: RecordedRun,
   loss: LostConnection,
   history: ConnectionHistory,
 ): ExplainedLoss | null {
   const close = history.closed.get(loss.link);
-  if (close === undefined || close.event < loss.since) return explainByState(run, loss, history);
+  if (close === undefined || close.event < loss.since) {
+    return explainBrokenLink(run, loss) ?? explainRealClient(run, loss) ?? explainDeadServer(run, loss, history);
+  }
 
   const server = makeNameLookup(run.ensemble).node(loss.server);
   if (close.why === 'lose-reply' || close.why === 'lose-request') {
     const rules = close.notes.flatMap((note) => (note.type === 'packet-dropped' ? (note.rule ?? []) : []));
-    const onsets = rules.flatMap((rule) => findRuleOnset(run.evidence.faultSnapshots, rule) ?? []);
-    return blame({ why: 'reset', verb: close.why }, onsets);
+    return blame({ why: 'reset', verb: close.why }, rules.flatMap((rule) => proveRule(run, rule)));
   }
 
-  if (CONSEQUENT_CLOSES.includes(close.why)) {
-    return explainByState(run, loss, history) ?? blame({ why: 'closed', server, code: close.why });
+  if (close.why === 'not-serving' || close.why === 'server-shutdown') return explainShutdown(run, loss, close, history);
+  if (close.why === 'session-closed' || close.why === 'expired') {
+    const isExpired = close.why === 'expired' || history.expired.has(loss.session);
+    return blame(isExpired ? { why: 'expired' } : { why: 'closed', server, code: close.why });
   }
 
   const reason =
@@ -145,22 +108,110 @@ export function explainLostConnection(
   return reason && blame(reason);
 }
 
-/** Adds the fault that made the server leave its role, which takes the run's trace. */
-export function withFaultBehind(run: RecordedRun, loss: ExplainedLoss, { partings }: ConnectionHistory): ExplainedLoss {
-  const { reason, departure } = loss;
-  const cause = departure === undefined ? null : findFaultBehind(run, partings, departure.event);
-  const fault = cause === null ? null : faultActionAt(run.evidence.faultSnapshots, cause);
-  if (cause === null || reason.why !== 'left-quorum') return loss;
-
-  return {
-    ...loss,
-    reason: { ...reason, fault: fault && describeFault(fault, makeNameLookup(run.ensemble)) },
-    faults: [cause],
-  };
+function blame(reason: ConnectionLoss, faults: Proof = []): ExplainedLoss {
+  return { reason, faults };
 }
 
-function blame(reason: ConnectionLoss, faults: readonly number[] = []): ExplainedLoss {
-  return { reason, faults };
+function lastAction({ evidence }: RecordedRun, faults: Proof): Action | null {
+  return faultActionAt(evidence.faultSnapshots, faults.at(-1) ?? -1);
+}
+
+/** Explains why nothing has come through since an event. A server's fault or a cut counts only while it lasts. */
+function explainSilence(run: RecordedRun, loss: LostConnection, since: number): ExplainedLoss | null {
+  const { events } = run.ensemble.world;
+  const faults = proveBlocked(run, { listener: loss.client, peer: loss.server, since, until: events + 1 });
+  const fault = lastAction(run, faults);
+  if (fault === null) return null;
+  if (fault.type === 'pause' && fault.node === loss.client) return blame({ why: 'client-paused' }, faults);
+  if (!lastingOnsetsAt(run.evidence.faultSnapshots, events).includes(faults.at(-1) ?? -1)) return null;
+
+  const server = makeNameLookup(run.ensemble).node(loss.server);
+  if (fault.type === 'pause') return blame({ why: 'paused', server }, faults);
+  if (ENDS_PROCESS.includes(fault.type)) return blame({ why: 'crashed', server, verb: fault.type }, faults);
+  if (fault.type === 'app-process') return null;
+  return blame(loss.isCutOff ? { why: 'cut-off' } : { why: 'partitioned', server }, faults);
+}
+
+/** Explains a server that closed its connections because it didn't serve. */
+function explainShutdown(
+  run: RecordedRun,
+  loss: LostConnection,
+  { event, why, servedAt }: ServerClose,
+  history: ConnectionHistory,
+): ExplainedLoss {
+  const names = makeNameLookup(run.ensemble);
+  const server = names.node(loss.server);
+  if (servedAt === null) return blame({ why: 'starting', server });
+
+  const departure = history.left.get(servedAt);
+  if (departure === undefined || departure.note.why === 'stopped') {
+    const stops = proveActions(run, servedAt, (action) => action.type === 'stop' && action.node === loss.server);
+    const faults = stops.filter((stop) => stop < event);
+    return blame(faults.length > 0 ? { why: 'crashed', server, verb: 'stop' } : { why: 'closed', server, code: why }, faults);
+  }
+
+  if (departure.note.why === 'reconfigured') return blame({ why: 'reconfigured', server });
+
+  const faults = proveCause(run, departure.event);
+  const fault = lastAction(run, faults);
+  return { reason: { why: 'left-quorum', server, fault: fault && describeFault(fault, names) }, faults, departure };
+}
+
+/** Returns null unless a fault ended the connection without the server's doing. */
+function explainBrokenLink(run: RecordedRun, loss: LostConnection): ExplainedLoss | null {
+  const { client, server, since } = loss;
+  const endsConnection = (action: Action): boolean => {
+    if (action.type === 'close') return namesAffectedClient(action.client, loss);
+    if (action.type === 'break') return [client, server].every((end) => end === action.a || end === action.b);
+    return ENDS_PROCESS.includes(action.type) && 'node' in action && action.node === server;
+  };
+
+  // A reset that answers the client's own packet has that packet for its cause. The first of these had ended it by then.
+  const ends = proveActions(run, since, endsConnection);
+  const chained = proveCause(run, run.ensemble.world.events).filter((fault) => ends.includes(fault));
+  const faults = chained.length > 0 ? chained : ends.slice(0, 1);
+  const verb = lastAction(run, faults)?.type;
+  if (verb === undefined) return null;
+  if (verb === 'close' || verb === 'break') return blame({ why: 'reset', verb }, faults);
+
+  const name = makeNameLookup(run.ensemble).node(server);
+  return blame(verb === 'restart' ? { why: 'restarted', server: name } : { why: 'crashed', server: name, verb }, faults);
+}
+
+/** A real client's reasons lie outside the run, so this can only say what's in its way at that moment. */
+function explainRealClient(run: RecordedRun, loss: LostConnection): ExplainedLoss | null {
+  const { world, outside } = run.ensemble;
+  if (loss.connection === null || outside === null) return null;
+
+  const names = makeNameLookup(run.ensemble);
+  const silence = explainSilence(run, loss, world.events);
+  if (silence !== null || loss.isCutOff) return silence ?? blame({ why: 'cut-off' });
+
+  // A partition between the programs of `zablab/node` cuts single connections.
+  const cutsLink = (action: Action): boolean =>
+    action.type === 'cut-off' && 'connection' in action.client && namesAffectedClient(action.client, loss);
+  const cuts = proveActions(run, loss.since, cutsLink);
+  if (cuts.length > 0) return blame({ why: 'partitioned', server: names.node(loss.server) }, cuts);
+
+  const move = peek(world.parts, outside.outside).moves.get(loss.session);
+  if (move === undefined || move.server === loss.server) return null;
+  return blame({ why: 'redirected', server: names.node(move.server) });
+}
+
+/** Explains a refusal, or a connection whose process has exited by itself. */
+function explainDeadServer(run: RecordedRun, loss: LostConnection, history: ConnectionHistory): ExplainedLoss | null {
+  const server = findServer(run.ensemble, loss.server)?.name;
+  if (server === undefined) return null;
+
+  const { power } = serverView(run.ensemble, loss.server);
+  if (power === 'down' || power === 'off') {
+    const faults = faultsOn(run, loss.server, [power]);
+    const verb = lastAction(run, faults)?.type;
+    return verb === undefined ? blame({ why: 'down', server }) : blame({ why: 'crashed', server, verb }, faults);
+  }
+
+  if ((history.started.get(loss.server) ?? -1) > loss.since) return blame({ why: 'restarted', server });
+  return history.serving.has(loss.server) ? null : blame({ why: 'starting', server });
 }
 
 /** Explains why a server closed the connection in an orderly way, after its last packet. */
@@ -199,74 +250,6 @@ function explainRefusal(server: string, loss: LostConnection, { why, notes }: Se
 
   // Libraries differ slightly in which watches they restore.
   return { why: 'too-long', bytes, limit, watches: Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0 };
-}
-
-function findLastFault({ evidence: { faultSnapshots } }: RunAtLoss, after: number, isIt: (fault: Action) => boolean) {
-  return faultSnapshots
-    .slice(countUpToEvent(faultSnapshots, after))
-    .flatMap(({ event }) => {
-      const action = faultActionAt(faultSnapshots, event);
-      return action !== null && isIt(action) ? { event, action } : [];
-    })
-    .at(-1);
-}
-
-function explainByState(run: RunAtLoss, loss: LostConnection, history: ConnectionHistory): ExplainedLoss | null {
-  const { ensemble } = run;
-  const { faultSnapshots } = run.evidence;
-  const { world, outside } = ensemble;
-  const { client, server, session, since } = loss;
-  const { name, refs } = findServer(ensemble, server) ?? {};
-  if (name === undefined || refs === undefined) return null;
-
-  const blocking = (): number[] =>
-    blockingFaults(faultSnapshots, [{ listener: client, peer: server, since, until: world.events }]);
-  const { power, paused } = serverView(ensemble, server);
-
-  // A cut changes nothing if the server had already fallen silent.
-  const first = paused || power === 'off' ? faultActionAt(faultSnapshots, blocking()[0] ?? -1) : null;
-  const wasSilent = first !== null && (first.type === 'pause' || first.type === 'power-loss') && first.node === server;
-  if (loss.isCutOff && !wasSilent) return blame({ why: 'cut-off' }, blocking());
-
-  const own = findLastFault(run, since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
-  // A partition between the programs of `zablab/node` cuts single connections.
-  const isLinkCut = own?.action.type === 'cut-off' && 'connection' in own.action.client;
-  if (!wasSilent && (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client))) {
-    return blame({ why: 'partitioned', server: name }, blocking());
-  }
-
-  if (own?.action.type === 'close') return blame({ why: 'reset', verb: 'close' }, [own.event]);
-  const isBroken = (fault: Action): boolean =>
-    fault.type === 'break' && [client, server].every((end) => end === fault.a || end === fault.b);
-  const broken = findLastFault(run, since, isBroken);
-  if (broken !== undefined) return blame({ why: 'reset', verb: 'break' }, [broken.event]);
-
-  const move = outside === null ? undefined : peek(world.parts, outside.outside).moves.get(session);
-  if (move !== undefined && move.server !== server) {
-    return blame({ why: 'redirected', server: makeNameLookup(ensemble).node(move.server) });
-  }
-
-  if (paused) return blame({ why: 'paused', server: name }, blocking());
-  const started = history.started.get(server) ?? -1;
-  const isDown = power === 'down' || power === 'off';
-  const endsServer = (each: Action): boolean =>
-    ENDS_PROCESS.includes(each.type) && 'node' in each && each.node === server;
-  const crash = findLastFault(run, isDown ? started : since, endsServer);
-  if (crash !== undefined) return blame({ why: 'crashed', server: name, verb: crash.action.type }, [crash.event]);
-  if (isDown || started > since) return blame({ why: isDown ? 'down' : 'restarted', server: name });
-
-  if (peek(world.parts, refs.connections).published === -1) {
-    const serving = history.serving.get(server);
-    if (serving === undefined) return blame({ why: 'starting', server: name });
-
-    const left = history.left.get(server);
-    const leaving = blame({ why: 'left-quorum', server: name, fault: null });
-    return left !== undefined && left.event > serving ? { ...leaving, departure: left } : leaving;
-  }
-
-  // An isolated leader also expires sessions, but can't commit that.
-  const isExpired = (history.expired.get(session) ?? -1) > since && !hasSession(world.parts, refs.sessions, session);
-  return isExpired ? blame({ why: 'expired' }) : null;
 }
 
 function namesAffectedClient(name: ClientName, { client, session, connection }: LostConnection): boolean {

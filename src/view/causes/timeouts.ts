@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../actions/trace-event.ts';
 import { kindOf } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { traceRowAt, type Trace } from '../../ensemble/trace.ts';
-import { findServer } from '../../ensemble/views.ts';
+import { clientView, findServer } from '../../ensemble/views.ts';
 import type { HandlerCloseReason, LeaveReason } from '../../zookeeper/zab/note.ts';
 import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
 import { RECV_WORKER } from '../../zookeeper/zab/thread-kinds.ts';
@@ -26,7 +26,13 @@ export interface RunHistory extends RecordedRun {
   readonly eventAt: (id: number) => TraceEvent | undefined;
 }
 
-type NotedEvent = Pick<TraceEvent, 'id' | 'node' | 'notes'>;
+export type NotedEvent = Pick<TraceEvent, 'id' | 'node' | 'notes'>;
+
+/**
+ * A client pings halfway through its read timeout. A packet from the last third of it, which is this share of the session
+ * timeout, was sent to a server that had already fallen silent.
+ */
+const LATE_SHARE = 2 / 9;
 
 /** Whom a server waited for before it left its role; null if it didn't leave because of a timeout. */
 const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
@@ -96,8 +102,8 @@ export function explainTimeout(history: RecordedRun, event: NotedEvent): number[
 function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote): number[] | null {
   const leg = (listener: number, peer: number | undefined): Silence[] =>
     peer === undefined || peer === listener ? [] : [silenceBefore(history, event.id, listener, peer)];
-  const from = (peer: number | undefined, ...further: Silence[]): number[] =>
-    blockingFaults(history.evidence.faultSnapshots, [...leg(event.node, peer), ...further]);
+  const { faultSnapshots } = history.evidence;
+  const from = (peer: number | undefined): number[] => blockingFaults(faultSnapshots, leg(event.node, peer));
   const nodeOf = (sid: number | undefined): number | undefined =>
     history.ensemble.servers.findLast((each) => each.sid === sid)?.node;
   const leaderOf = (node: number): number | undefined =>
@@ -118,9 +124,18 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
     case 'client-state':
     case 'client-attempt-failed': {
       if (note.server === null || (note.why !== 'read-timeout' && note.why !== 'connect-timeout')) return null;
+
+      const unanswered = findUnanswered(history, event, note.server);
+      const blocking = unanswered === null ? [] : blockingFaults(faultSnapshots, [unanswered]);
+      if (blocking.length > 0) return blocking;
+
+      // A dropped packet or a stalled thread leaves nothing on the link.
+      const partial = blockingFaults(faultSnapshots, leg(event.node, note.server), (each) => each.severity === 'partial');
+      if (partial.length > 0) return partial;
+
       // A follower can't answer a write or a new connection without its leader, nor a leader without its quorum.
       const leader = leaderOf(note.server);
-      const faults = from(note.server, ...leg(note.server, leader));
+      const faults = blockingFaults(faultSnapshots, leg(note.server, leader));
       return faults.length > 0 || leader === undefined
         ? faults
         : quorumBreakingFaults(history, { id: event.id, node: leader }, []);
@@ -128,6 +143,24 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
     default:
       return null;
   }
+}
+
+/** Returns how long a client that times out had waited for the network or a process; null if no packet was held up. */
+export function findUnanswered({ ensemble, trace }: RecordedRun, event: NotedEvent, peer: number): Silence | null {
+  const silence = { listener: event.node, peer, until: event.id };
+  const overdue = event.notes.find((note) => note.type === 'packet-overdue');
+  if (overdue !== undefined) {
+    const isWorthTelling = overdue.afterUs >= clientView(ensemble, event.node).timeoutMs * 1000 * LATE_SHARE;
+    return isWorthTelling || isAttempt(event) ? { ...silence, since: overdue.sent } : null;
+  }
+
+  // An attempt whose SYN is still unanswered has no connection to close, so it's interrupted.
+  const row = traceRowAt(trace, event.id);
+  return row?.kind.endsWith('>interrupt') === true ? { ...silence, since: row.cause } : null;
+}
+
+function isAttempt({ notes }: NotedEvent): boolean {
+  return notes.some(({ type }) => type === 'client-attempt-failed');
 }
 
 /**

@@ -29,7 +29,6 @@ import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../c
 import {
   explainClientLoss,
   explainLostConnection,
-  withFaultBehind,
   type ExplainedLoss,
 } from '../causes/lost-connection.ts';
 import { explainExpiry } from '../causes/session-expiry.ts';
@@ -341,7 +340,7 @@ function endRealConnection(ledger: ClientActivityLog, ensemble: Ensemble, connec
   const run = recordedRun(ledger, ensemble);
   const watchesToRestore = (): string[] => listWatchesToRestore(ledger, source);
   const loss = explainLostConnection(run, { ...source.connection, ...who, watchesToRestore }, ledger.connections);
-  return loss && describeConnectionLoss(withFaultBehind(run, loss, ledger.connections).reason, 'present');
+  return loss && describeConnectionLoss(loss.reason, 'present');
 }
 
 function recordedRun({ trace, memory }: ClientActivityLog, ensemble: Ensemble): RecordedRun {
@@ -411,12 +410,11 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
 
 function causeOfSimulatedLoss(ledger: ClientActivityLog, ensemble: Ensemble, source: ClientSource): string | null {
   const run = recordedRun(ledger, ensemble);
-  const found = explainClientLoss(run, ensemble.world.record.node, ledger.connections, () =>
+  const loss = explainClientLoss(run, ensemble.world.record.node, ledger.connections, () =>
     listWatchesToRestore(ledger, source),
   );
-  if (found === null) return null;
+  if (loss === null) return null;
 
-  const loss = withFaultBehind(run, found, ledger.connections);
   ledger.losses.set(ledger.now.event, loss);
   return describeConnectionLoss(loss.reason, 'present');
 }

@@ -21,6 +21,7 @@ import { stageViewModel } from '../stage/stage.ts';
 import { continuesRestart, ONE_CLICK_US } from './clicks.ts';
 import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
+import type { Trace } from '../../ensemble/trace.ts';
 import { tellDisconnection, tellGivingUp } from './hang-ups.ts';
 import type { LiveHistory } from './history.ts';
 import { findSender } from './request-steps.ts';
@@ -123,7 +124,7 @@ function describeScriptedFault(ensemble: Ensemble): string | null {
 }
 
 /** Gives an important key event a step if it has none, so that Next stops there. Playback doesn't pause for it. */
-export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEvent: KeyEvent): void {
+export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEvent: KeyEvent, trace: Trace): void {
   const { live } = eventLog;
   const { event, node, txn, isStartup } = keyEvent;
   // Programs have steps of their own, but none of those tells why a server has gone.
@@ -134,7 +135,7 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const who = names.node(node);
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
-  const losses = lines.map(({ note }) => tellDisconnection(eventLog, ensemble, note, names));
+  const losses = lines.map(({ note }) => tellDisconnection({ ensemble, evidence: eventLog, trace }, note, names));
   const texts = lines.map(
     ({ note, text }, i) => losses[i]?.text ?? tellGivingUp(eventLog, ensemble, note, names) ?? text,
   );

@@ -4,12 +4,13 @@ import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import { describeConnectionLoss } from '../../text/connection-loss.ts';
-import { describeGivingUp, describeHangUp, type HangUpCause } from '../../text/narration/client.ts';
+import { describeConnectionLoss, describeHangUp, type HangUpCause } from '../../text/connection-loss.ts';
+import { describeGivingUp } from '../../text/narration/client.ts';
 import { expirationTimeoutMs } from '../../zookeeper/client/client-cnxn.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
 import { explainClientLoss, type ExplainedLoss } from '../causes/lost-connection.ts';
+import type { RecordedRun } from '../causes/timeouts.ts';
 import type { EventLog } from '../record/event-log.ts';
 
 /** A lost connection that can share a sentence with others. */
@@ -31,16 +32,15 @@ const LONG_ATTEMPT_US = 1_000_000;
 
 /** Returns null unless the latest event's note is about a connection that timed out, or that ended for a known reason. */
 export function tellDisconnection(
-  eventLog: EventLog,
-  ensemble: Ensemble,
+  run: RecordedRun & { readonly evidence: EventLog },
   note: EventNote,
   names: NameLookup,
 ): Disconnection | null {
   if (note.type !== 'client-state' || note.server === null) return null;
   if (note.why !== 'eof' && note.why !== 'reset' && note.why !== 'read-timeout') return null;
 
-  const { node } = ensemble.world.record;
-  const loss = explainClientLoss({ ensemble, evidence: eventLog }, node, eventLog.connections);
+  const { node } = run.ensemble.world.record;
+  const loss = explainClientLoss(run, node, run.evidence.connections);
   if (loss === null && note.why !== 'read-timeout') return null;
 
   const cause = loss === null ? 'silent' : findSharedCause(loss);

@@ -6,6 +6,7 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { ActionOfType } from '../../actions/verb.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Trace } from '../../ensemble/trace.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { Checker } from '../../properties/checker.ts';
 import { filterBriefNotes, isBookkeeping } from '../../text/narration/event-lines.ts';
@@ -136,6 +137,7 @@ export function makeEventLog(): EventLog {
     faultSnapshots: [],
     hearings: [],
     disconnects: [],
+    details: [],
     transcript: [],
     votes: [],
     highlights: [],
@@ -171,6 +173,7 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     hearings,
     contactsBySession: hearings.reduce(indexContact, new Map()),
     disconnects: entriesUpTo(eventLog.disconnects, id),
+    details: entriesUpTo(eventLog.details, id),
     transcript: transcriptUpTo(eventLog.transcript, id),
     votes: entriesUpTo(eventLog.votes, id),
     highlights: entriesUpTo(eventLog.highlights, id),
@@ -187,8 +190,8 @@ export interface RunChecks {
   readonly checker: Checker;
 }
 
-/** Records the latest event, which the measurements and the checker have already seen. */
-export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements, checker }: RunChecks): void {
+/** Records the latest event, which the measurements, the checker, and the trace have already seen. */
+export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements, checker }: RunChecks, trace: Trace): void {
   const { record } = ensemble.world;
   addEventToDiagram(eventLog.diagram, ensemble);
   recordLogHistory(eventLog.logs, ensemble);
@@ -251,7 +254,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   };
 
   eventLog.entries.push(entry);
-  recordKeyEvent(eventLog, { ...entry, notes: notes.filter((note) => !routine.includes(note)) }, ensemble);
+  recordKeyEvent(eventLog, { ...entry, notes: notes.filter((note) => !routine.includes(note)) }, ensemble, trace);
   addTrafficToRows(eventLog.rows, routine, ended, ensemble);
   for (const note of notes) {
     if (note.type === 'client-session') {
@@ -264,7 +267,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   }
 }
 
-function recordKeyEvent(eventLog: EventLog, entry: EventLogEntry, ensemble: Ensemble): void {
+function recordKeyEvent(eventLog: EventLog, entry: EventLogEntry, ensemble: Ensemble, trace: Trace): void {
   const { keyEvents, rows, live } = eventLog;
   const notes = filterBriefNotes(ensemble, entry.notes).filter((note) => !isRoutineReport(note));
   if (
@@ -278,7 +281,7 @@ function recordKeyEvent(eventLog: EventLog, entry: EventLogEntry, ensemble: Ense
   const keyEvent = { ...entry, notes, isStartup };
   keyEvents.push(keyEvent);
   addKeyEventToRows(rows, keyEvent, ensemble);
-  recordKeyEventStep(eventLog, ensemble, keyEvent);
+  recordKeyEventStep(eventLog, ensemble, keyEvent, trace);
 }
 
 /** Counters and other values are on the process's card. */

@@ -1,0 +1,90 @@
+/**
+ * The only file that can blame a fault. An event is blamed on the fault that its recorded causes lead to, and a state on
+ * the faults that are in effect. Without a proof, a sentence says what happened, and no more.
+ */
+
+import type { Action } from '../../actions/action.ts';
+import { traceRowAt } from '../../ensemble/trace.ts';
+import type { CaughtNote } from '../../kernel/network-note.ts';
+import type { FaultKind } from '../../text/narration/network.ts';
+import { detailsAt } from '../causes/evidence.ts';
+import { blockingFaults, type Silence } from '../causes/obstacles.ts';
+import { explainTimeout, type NotedEvent, type RecordedRun } from '../causes/timeouts.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import { faultActionAt, findRuleOnset, type FaultSnapshot } from '../record/fault-spans.ts';
+
+declare const proven: unique symbol;
+
+/** The event of a fault that a sentence may blame. */
+type ProvenFault = number & { readonly [proven]: true };
+
+/** The faults behind an effect, oldest first. It's empty if the record proves none. */
+export type Proof = readonly ProvenFault[];
+
+interface Recorded {
+  readonly evidence: { readonly faultSnapshots: readonly FaultSnapshot[] };
+}
+
+/** Follows the causes of an event. A chain that the trace has dropped, or that begins outside the run, proves nothing. */
+export function proveCause(run: RecordedRun, effect: number): Proof {
+  for (let row = traceRowAt(run.trace, effect); row !== null; row = traceRowAt(run.trace, row.cause)) {
+    if (faultActionAt(run.evidence.faultSnapshots, row.id) !== null) return toProof([row.id]);
+
+    const proof = proveTimeout(run, { ...row, notes: detailsAt(run.evidence, row.id) });
+    if (proof !== null) return proof;
+
+    // What a thread did before a timer fired isn't why it fired.
+    if (row.kind.startsWith('timeout')) break;
+  }
+
+  return [];
+}
+
+/** Returns null unless the event is a timeout. */
+export function proveTimeout(run: RecordedRun, event: NotedEvent): Proof | null {
+  const faults = explainTimeout(run, event);
+  return faults && toProof(faults);
+}
+
+/** The faults that let nothing through, from the sending of a packet that's still due. */
+export function proveBlocked({ evidence }: Recorded, silence: Silence): Proof {
+  return toProof(blockingFaults(evidence.faultSnapshots, [silence], ({ severity }) => severity === 'total'));
+}
+
+/** The fault that added the message rule that a packet's note names. */
+export function proveRule({ evidence }: Recorded, rule: number): Proof {
+  const onset = findRuleOnset(evidence.faultSnapshots, rule);
+  return toProof(onset === undefined ? [] : [onset]);
+}
+
+/** The fault that caught a packet. */
+export function proveCatch(run: Recorded, { event, note }: { event: number; note: CaughtNote }): Proof {
+  if (note.rule === null) return toProof([event]);
+  if (note.action !== 'duplicate') return proveRule(run, note.rule);
+
+  // A duplicate is no obstacle, so the snapshots don't list its rule. That rule shares its pattern with its action.
+  return proveActions(run, 0, (action) => action.type === 'message-rule' && action.match === note.match).slice(0, 1);
+}
+
+/** The actions after an event that have an effect by definition, as a kill ends its server's connections. */
+export function proveActions({ evidence }: Recorded, after: number, hasEffect: (action: Action) => boolean): Proof {
+  const later = evidence.faultSnapshots.slice(countUpToEvent(evidence.faultSnapshots, after));
+  return toProof(later.flatMap(({ event, action }) => (action !== null && hasEffect(action) ? event : [])));
+}
+
+/** The faults of these kinds that are in effect on a node. */
+export function faultsOn({ evidence }: Recorded, node: number, kinds: readonly FaultKind[]): Proof {
+  const active = evidence.faultSnapshots.at(-1)?.active ?? [];
+  return toProof(active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : [])));
+}
+
+/** The faults that block messages between any two of these nodes. */
+export function cutsAmong({ evidence }: Recorded, among: readonly number[]): Proof {
+  const obstacles = evidence.faultSnapshots.at(-1)?.obstacles ?? [];
+  const cuts = obstacles.filter(({ source, nodes }) => source === 'cut' && nodes.every((node) => among.includes(node)));
+  return toProof(cuts.map(({ event }) => event));
+}
+
+function toProof(faults: readonly number[]): Proof {
+  return faults as Proof;
+}
