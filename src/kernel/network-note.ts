@@ -63,8 +63,8 @@ export type NetworkNote =
    */
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })
   /**
-   * Noted by a timeout that closes a connection: the oldest packet, in either direction, that nobody had read. `sent` is
-   * the event that sent it.
+   * Noted by a timeout that closes a connection: the oldest packet, in either direction, that nobody had read. `sent`
+   * is the event that sent it.
    */
   | (AboutPacket & { readonly type: 'packet-overdue'; readonly sent: number; readonly afterUs: number })
   /** Noted by the event that reads the reset. `other` is the node at the far end. */

@@ -4,6 +4,7 @@ import { assert } from '../base/assert.ts';
 import { joinFirstFew } from '../base/english.ts';
 import { describeLeaveReason } from '../text/narration/left-role.ts';
 import { tenthsText, timeSpanText } from '../text/time.ts';
+import { standstillClause } from './facts/standstill-text.ts';
 import type { Wait } from './live/countdowns.ts';
 import type { FailingServer, Holdup } from './live/holdup.ts';
 import type { StuckServer } from './live/stuck-server.ts';
@@ -26,8 +27,9 @@ const QUORUM_TASKS = {
  * Returns a clause, in the present tense if it's told at a certain time. Failing attempts come first, because they
  * outlast any one wait.
  */
-export function describeHoldup({ wait, failing, stuck }: Omit<Holdup, 'since'>, now?: number): string {
+export function describeHoldup({ standstill, wait, failing, stuck }: Omit<Holdup, 'since'>, now?: number): string {
   const tense = now === undefined ? 'past' : 'present';
+  if (standstill !== null) return standstillClause(standstill, tense);
   if (failing !== null) return describeFailures(failing, tense);
   if (stuck !== null) return describeStuckServer(stuck, tense);
 

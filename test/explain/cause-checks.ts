@@ -141,7 +141,10 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
       run.find('left-role', server).filter(({ event }) => event > wins[0]!.event).length >= times
     );
   },
-  'held-up': ({ wait, failing, stuck }, run) => {
+  'held-up': ({ standstill, wait, failing, stuck }, run) => {
+    if (standstill?.kind === 'leader-cannot-log')
+      return leaders(run).includes(standstill.leader) && acted(run, 'stall');
+    if (standstill !== null) return standstill.unheard.every((name) => !run.reaches(name, standstill.winner));
     if (failing !== null) return run.find('left-role', failing.name).length >= 1 && run.find('left-role').length >= 2;
     if (stuck !== null) return run.isRunning(stuck.name) && acted(run, stuck.stalledThread === null ? 'disk' : 'stall');
 
@@ -224,6 +227,8 @@ function isMissingAck({ name, why }: MissingAck, { leader, zxid }: Facts['unacke
       return !run.server(name).serving || run.server(name).currentEpoch !== run.server(leader).currentEpoch;
     case 'caught':
       return run.find('packet-caught').some(({ note }) => [note.sender, note.receiver].map(run.nameOf).includes(name));
+    case 'stalled':
+      return record?.synced !== true && acted(run, 'stall');
     case 'unlogged':
       return record === undefined;
     case 'unsynced':

@@ -30,7 +30,12 @@ test('a stalled thread is marked as a fault on the timeline', () => {
     { type: 'unstall', node: 0, kind },
   ] as const) {
     performAction(ensemble, action);
-    logEvent(stalled, ensemble, { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) }, makeTrace());
+    logEvent(
+      stalled,
+      ensemble,
+      { measurements: makeMeasurementState([]), checker: makeChecker(ensemble) },
+      makeTrace(),
+    );
   }
 
   expect(stalled.lanes.faultEvents).toMatchObject([{ label: 'Stall', node: 0 }]);

@@ -35,7 +35,7 @@ const TAIL_US = 40_000_000;
 const SLACK_US = 20_000;
 
 export const EXPLAINED =
-  /will (give up|step down|send it again|try to connect|win in a moment)|keep failing|election is waiting|is in a loop|resends within/;
+  /will (give up|step down|send it again|try to connect|win in a moment)|keep failing|election is waiting|is in a loop|resends within|too few votes/;
 
 export function drawStallPlan(seed: number): StallPlan {
   let draws = 0;

@@ -7,6 +7,7 @@ import { describeStuckServer } from '../../src/view/holdup-text.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
 import type { Backoff } from '../../src/view/live/backoff.ts';
 import type { Wait } from '../../src/view/live/countdowns.ts';
+import { describeStandstill } from '../../src/view/facts/standstill-text.ts';
 import type { Holdup } from '../../src/view/live/holdup.ts';
 import type { AbsentServer, Condition, Favorite } from '../../src/view/live/status.ts';
 import type { VoteSwitch } from '../../src/view/live/steps.ts';
@@ -78,6 +79,7 @@ export function statusCaptions({
     isCounting: true,
   });
 
+  if (condition.kind === 'standstill') return [captionOf(conditionText(condition, cursor.time))];
   if (live.loop !== null) {
     return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${withLeader(live, loopText(live.loop))}`)];
   }
@@ -195,6 +197,8 @@ export function conditionText(condition: Condition, time: number): string {
       return 'The servers start.';
     case 'no-quorum':
       return 'Too few servers can reach each other to form a quorum.';
+    case 'standstill':
+      return describeStandstill(condition.cause).replaceAll("'", '’');
     case 'unnoticed':
       return `${condition.leader} ${LEADER_LOSSES[condition.why]}, but nobody has noticed yet.`;
     case 'electing':

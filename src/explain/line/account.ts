@@ -4,6 +4,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { listWrittenSettings } from '../../actions/restart-settings.ts';
 import { truncateText } from '../../base/text.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
+import { findLinkChange } from '../../text/narration/cut-links.ts';
 import { causalStep, withoutEchoes, type CausalStep } from '../../view/causes/evidence.ts';
 import { changeAt } from '../../view/record/fault-changes.ts';
 import { onsetsAmong } from '../../view/record/fault-spans.ts';
@@ -27,7 +28,8 @@ export function withSteps({ cause, steps }: Account, ...more: readonly (readonly
 
 export function stepOf({ names }: Scene, { note, ...place }: RecordedNote): CausalStep {
   const step = causalStep({ ...place, notes: [note] }, names);
-  return { ...step, text: truncateText(step.text, STEP_LENGTH_MAX) };
+  const link = findLinkChange(note, names);
+  return { ...step, text: truncateText(step.text, STEP_LENGTH_MAX), ...(link && { link }) };
 }
 
 export function decisive(step: CausalStep): CausalStep {

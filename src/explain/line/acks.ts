@@ -4,12 +4,13 @@ import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ServerHandle } from '../../ensemble/ensemble.ts';
-import { isRunning } from '../../ensemble/health.ts';
+import { canLog, isRunning } from '../../ensemble/health.ts';
 import { clientView, logView, serverAt, serverContextOf } from '../../ensemble/views.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
+import { cutsAmong, faultsOn, type Proof } from '../../view/facts/causes.ts';
+import { findStandstill, makeElectionHistory } from '../../view/facts/standstill.ts';
 import { outstandingProposals } from '../../view/logs/proposals.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { cutsAmong, type Proof } from '../../view/facts/causes.ts';
 import { isCut } from './account.ts';
 import { explainBlockedPacket } from './caught-packets.ts';
 import { causeOf, describeCause, type CauseOf } from './cause.ts';
@@ -48,7 +49,9 @@ export function explainMissingAcks(scene: Scene, client: number): CauseOf<'unack
     .filter((sid) => !acks.includes(sid))
     .flatMap((sid) => ensemble.servers.findLast((each) => each.sid === sid) ?? [])
     .map((voter) => explainSilentVoter(scene, voter, leader, txn.zxid));
+  const standstill = findStandstill(ensemble, makeElectionHistory());
   const facts = {
+    standstill: standstill?.kind === 'leader-cannot-log' && standstill.leader === leader.name ? standstill : null,
     leader: leader.name,
     client: names.node(client),
     zxid: names.zxid(txn.zxid),
@@ -86,6 +89,10 @@ function explainSilentVoter(scene: Scene, voter: ServerHandle, leader: ServerHan
   if (caught !== null && deed !== null) return { missing: { name, why: 'caught', deed }, blames: caught.blames };
 
   const record = logView(ensemble, node).findLast((each) => each.zxid === zxid);
+  if (record?.synced !== true && !canLog(ensemble.world, node)) {
+    return { missing: { name, why: 'stalled' }, blames: faultsOn(scene, node, ['stalled']) };
+  }
+
   if (record === undefined) return { missing: { name, why: 'unlogged' }, blames: [] };
   return { missing: { name, why: record.synced ? 'unheard' : 'unsynced' }, blames: [] };
 }

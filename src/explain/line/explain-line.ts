@@ -26,7 +26,7 @@ export interface LineHistory extends Pick<
 > {
   /** Null unless the history proves it. */
   readonly cause: string | null;
-  readonly steps: readonly Omit<CausalStep, 'isDecisive'>[];
+  readonly steps: readonly Omit<CausalStep, 'isDecisive' | 'link'>[];
   /** How many steps were left out. */
   readonly omitted: number;
   /**

@@ -4,6 +4,7 @@ import { affectedNodes } from '../../actions/line.ts';
 import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { isBlocking, type CaughtNote } from '../../kernel/network-note.ts';
 import { describePastCatch } from '../../text/narration/caught-packets.ts';
+import { describeSides } from '../../text/narration/cut-links.ts';
 import type { FaultAction } from '../../view/live/fault-actions.ts';
 import { findRuleOnset, lastingOnsetsAt } from '../../view/record/fault-spans.ts';
 import type { Suspect } from '../replay/suspects.ts';
@@ -194,7 +195,7 @@ function nameLinks({ names }: Scene, faults: readonly FaultAction[]): string {
 
     return back > i ? `between ${from} and ${to}` : [];
   });
-  return joinFirstFew([...broken, ...directions]);
+  return describeSides(links) ?? joinFirstFew([...broken, ...directions]);
 }
 
 /** Returns a phrase such as `s1's disk`, or `the disks of s1 and s2`. */

@@ -6,9 +6,9 @@
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { findSessionTimeout } from '../../view/causes/session-timeout.ts';
+import { cutsAmong, proveBlocked } from '../../view/facts/causes.ts';
 import { faultActionAt } from '../../view/record/fault-spans.ts';
 import { lastHeard } from '../../view/record/session-contacts.ts';
-import { cutsAmong, proveBlocked } from '../../view/facts/causes.ts';
 import { isCut } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import { findNotes, listKnownServers, ownerName, rewindScene, type Scene } from './record.ts';

@@ -20,9 +20,9 @@ import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
+import { cutsAmong, faultsOn, proveActions, type Proof } from '../../view/facts/causes.ts';
 import { processStateOf } from '../../view/facts/processes.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { cutsAmong, faultsOn, proveActions, type Proof } from '../../view/facts/causes.ts';
 import { decisive, faultsAmong, isCut, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { explainHoldup } from './holdup.ts';
@@ -227,7 +227,9 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
   const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
   const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
   const blames = alike.flatMap((node) =>
-    how === 'removed' ? proveActions(scene, 0, (action) => action.type === 'remove' && action.node === node) : faultsOn(scene, node, kinds),
+    how === 'removed'
+      ? proveActions(scene, 0, (action) => action.type === 'remove' && action.node === node)
+      : faultsOn(scene, node, kinds),
   );
   return causeOf('stopped', { names: alike.map(scene.names.node), how, exit }, { blames });
 }
@@ -343,7 +345,7 @@ export function accountForLastingLeader(scene: Scene, needsSuccessor = true): Ac
 
   const { name: server, node } = leader;
   const voters = findWorkingQuorum(ensemble)?.leader.node === node ? listFellowVoters(scene, node) : null;
-  if (voters !== null) return { cause: causeOf('lasting-leader', { server, voters }), steps };
+  if (voters !== null) return { cause: explainHoldup(scene) ?? causeOf('lasting-leader', { server, voters }), steps };
   if (needsSuccessor) return { cause: explainNoQuorum(scene), steps };
 
   const links = { prospect: untilRoleEnds(ensemble, node) };

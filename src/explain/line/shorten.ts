@@ -2,6 +2,7 @@
 
 import { joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
+import { foldLinkChanges } from '../../text/narration/cut-links.ts';
 import { shortTimeText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 
@@ -18,7 +19,8 @@ export function shortenHistory(all: readonly CausalStep[]): { readonly steps: Ca
     if (!distinct.has(key)) distinct.set(key, step);
   }
 
-  const merged = foldRepeats(mergeSubjects([...distinct.values()].sort((a, b) => a.event - b.event)));
+  const ordered = [...distinct.values()].sort((a, b) => a.event - b.event);
+  const merged = foldRepeats(mergeSubjects(foldLinkChanges(ordered, ({ link }) => link ?? null)));
   const kept = new Set(merged.toSorted(compareWeight).slice(0, STEPS_MAX));
   const steps = merged.filter((step) => kept.has(step));
   return {

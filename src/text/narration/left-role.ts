@@ -11,7 +11,7 @@ const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
   'newleader-timeout': 'it timed out waiting for a quorum to synchronize',
   'leader-lost': 'it lost its connection to the leader',
   'leader-silent': 'it timed out waiting for the leader',
-  'no-connection': "it can't reach the leader",
+  'no-connection': "it can't connect to the leader",
   'no-quorum-port': "it can't bind its quorum port",
   'epoch-older': "the leader's epoch is older than its acceptedEpoch",
   'bad-packet': 'it received an unexpected packet',

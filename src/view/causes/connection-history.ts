@@ -201,7 +201,8 @@ function findClose(
 function applyChange(history: ConnectionHistory, change: ConnectionChange): void {
   history.changes.push(change);
   if (change.kind === 'client') history.clients.set(change.node, change.connection);
-  else if (change.kind === 'close') history.closed.set(change.link, { ...change, servedAt: history.serving.get(change.node) ?? null });
+  else if (change.kind === 'close')
+    history.closed.set(change.link, { ...change, servedAt: history.serving.get(change.node) ?? null });
   else applyServerNote(history, change.event, change.node, change.note);
 }
 

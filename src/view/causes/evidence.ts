@@ -3,6 +3,7 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import type { LinkChange } from '../../text/narration/cut-links.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -16,6 +17,8 @@ export interface CausalStep {
   readonly text: string;
   /** Whether the step decided the outcome without sending anything, as a fault that blocks a message does. */
   readonly isDecisive?: boolean;
+  /** Set for a cut or a mend, which can share a line with others. */
+  readonly link?: LinkChange;
 }
 
 /** An event, with those of its notes that are narrated. */

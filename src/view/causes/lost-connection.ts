@@ -94,7 +94,10 @@ export function explainLostConnection(
   const server = makeNameLookup(run.ensemble).node(loss.server);
   if (close.why === 'lose-reply' || close.why === 'lose-request') {
     const rules = close.notes.flatMap((note) => (note.type === 'packet-dropped' ? (note.rule ?? []) : []));
-    return blame({ why: 'reset', verb: close.why }, rules.flatMap((rule) => proveRule(run, rule)));
+    return blame(
+      { why: 'reset', verb: close.why },
+      rules.flatMap((rule) => proveRule(run, rule)),
+    );
   }
 
   if (close.why === 'not-serving' || close.why === 'server-shutdown') return explainShutdown(run, loss, close, history);
@@ -147,7 +150,10 @@ function explainShutdown(
   if (departure === undefined || departure.note.why === 'stopped') {
     const stops = proveActions(run, servedAt, (action) => action.type === 'stop' && action.node === loss.server);
     const faults = stops.filter((stop) => stop < event);
-    return blame(faults.length > 0 ? { why: 'crashed', server, verb: 'stop' } : { why: 'closed', server, code: why }, faults);
+    return blame(
+      faults.length > 0 ? { why: 'crashed', server, verb: 'stop' } : { why: 'closed', server, code: why },
+      faults,
+    );
   }
 
   if (departure.note.why === 'reconfigured') return blame({ why: 'reconfigured', server });
@@ -175,7 +181,10 @@ function explainBrokenLink(run: RecordedRun, loss: LostConnection): ExplainedLos
   if (verb === 'close' || verb === 'break') return blame({ why: 'reset', verb }, faults);
 
   const name = makeNameLookup(run.ensemble).node(server);
-  return blame(verb === 'restart' ? { why: 'restarted', server: name } : { why: 'crashed', server: name, verb }, faults);
+  return blame(
+    verb === 'restart' ? { why: 'restarted', server: name } : { why: 'crashed', server: name, verb },
+    faults,
+  );
 }
 
 /** A real client's reasons lie outside the run, so this can only say what's in its way at that moment. */

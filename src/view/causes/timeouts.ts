@@ -29,8 +29,8 @@ export interface RunHistory extends RecordedRun {
 export type NotedEvent = Pick<TraceEvent, 'id' | 'node' | 'notes'>;
 
 /**
- * A client pings halfway through its read timeout. A packet from the last third of it, which is this share of the session
- * timeout, was sent to a server that had already fallen silent.
+ * A client pings halfway through its read timeout. A packet from the last third of it, which is this share of the
+ * session timeout, was sent to a server that had already fallen silent.
  */
 const LATE_SHARE = 2 / 9;
 
@@ -130,7 +130,11 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
       if (blocking.length > 0) return blocking;
 
       // A dropped packet or a stalled thread leaves nothing on the link.
-      const partial = blockingFaults(faultSnapshots, leg(event.node, note.server), (each) => each.severity === 'partial');
+      const partial = blockingFaults(
+        faultSnapshots,
+        leg(event.node, note.server),
+        (each) => each.severity === 'partial',
+      );
       if (partial.length > 0) return partial;
 
       // A follower can't answer a write or a new connection without its leader, nor a leader without its quorum.

@@ -26,11 +26,7 @@ import {
   type ConnectionHistory,
 } from '../causes/connection-history.ts';
 import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../causes/evidence.ts';
-import {
-  explainClientLoss,
-  explainLostConnection,
-  type ExplainedLoss,
-} from '../causes/lost-connection.ts';
+import { explainClientLoss, explainLostConnection, type ExplainedLoss } from '../causes/lost-connection.ts';
 import { explainExpiry } from '../causes/session-expiry.ts';
 import type { RecordedRun } from '../causes/timeouts.ts';
 import { makeCommitRecord, recordCommits, type CommitRecord } from '../record/commits.ts';

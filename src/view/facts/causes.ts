@@ -1,6 +1,6 @@
 /**
- * The only file that can blame a fault. An event is blamed on the fault that its recorded causes lead to, and a state on
- * the faults that are in effect. Without a proof, a sentence says what happened, and no more.
+ * The only file that can blame a fault. An event is blamed on the fault that its recorded causes lead to, and a state
+ * on the faults that are in effect. Without a proof, a sentence says what happened, and no more.
  */
 
 import type { Action } from '../../actions/action.ts';
@@ -75,7 +75,9 @@ export function proveActions({ evidence }: Recorded, after: number, hasEffect: (
 /** The faults of these kinds that are in effect on a node. */
 export function faultsOn({ evidence }: Recorded, node: number, kinds: readonly FaultKind[]): Proof {
   const active = evidence.faultSnapshots.at(-1)?.active ?? [];
-  return toProof(active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : [])));
+  return toProof(
+    active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : [])),
+  );
 }
 
 /** The faults that block messages between any two of these nodes. */

@@ -3,23 +3,46 @@
 import { joinWithAnd, joinWithOr, pluralize } from '../../base/english.ts';
 import type { LeaderCannotLog, Standstill, UnheardWinner } from './standstill.ts';
 
+type Tense = 'present' | 'past';
+
 export function describeStandstill(cause: Standstill): string {
-  return cause.kind === 'unheard-winner' ? describeUnheardWinner(cause) : describeLeaderCannotLog(cause);
+  return `${listClauses(cause, 'present').join('. But ')}.`;
 }
 
-function describeUnheardWinner({ winner, chosenBy, unheard, relays }: UnheardWinner): string {
-  const choice = `${joinWithAnd(chosenBy)} ${chosenBy.length === 1 ? 'chooses' : 'choose'} ${winner}`;
-  const relay = `${joinWithAnd(relays)} ${relays.length === 1 ? 'passes' : 'pass'} on the vote for ${winner}`;
-  const opening = relays.length === 0 ? choice : `${relay}, and ${choice}`;
-  return `${opening}. But ${winner} can't hear ${joinWithOr(unheard)}, so it has too few votes to take office.`;
+/** Returns the same as one clause of a longer sentence. */
+export function standstillClause(cause: Standstill, tense: Tense): string {
+  return listClauses(cause, tense).join(', but ');
 }
 
-function describeLeaderCannotLog({ leader, followers, stalled }: LeaderCannotLog): string {
-  const answer = followers.length === 1 ? 'answers' : 'answer';
-  const office =
-    followers.length === 0
-      ? `${leader} stays in office`
-      : `${joinWithAnd(followers)} ${answer} ${leader}'s pings, so ${leader} stays in office`;
+function listClauses(cause: Standstill, tense: Tense): string[] {
+  if (cause.kind === 'unheard-winner') return describeUnheardWinner(cause, tense);
+  return [describeOffice(cause, tense), describeMissingAcks(cause, tense)];
+}
+
+function describeUnheardWinner({ winner, chosenBy, unheard, relays }: UnheardWinner, tense: Tense): string[] {
+  const choice = `${act(chosenBy, ['chooses', 'choose', 'chose'], tense)} ${winner}`;
+  const relay = `${act(relays, ['passes', 'pass', 'passed'], tense)} on the vote for ${winner}`;
+  const [cannot, has] = tense === 'present' ? ["can't", 'has'] : ["couldn't", 'had'];
+  return [
+    relays.length === 0 ? choice : `${relay}, and ${choice}`,
+    `${winner} ${cannot} hear ${joinWithOr(unheard)}, so it ${has} too few votes to take office`,
+  ];
+}
+
+/** Says why nobody replaces the leader. */
+export function describeOffice({ leader, followers }: LeaderCannotLog, tense: Tense): string {
+  const office = `${act([leader], ['stays', 'stay', 'stayed'], tense)} in office`;
+  if (followers.length === 0) return office;
+  return `${act(followers, ['answers', 'answer', 'answered'], tense)} ${leader}'s pings, so ${office}`;
+}
+
+function describeMissingAcks({ followers, stalled }: LeaderCannotLog, tense: Tense): string {
   const acks = pluralize(followers.length + 1 - stalled.length, 'ack');
-  return `${office}. But ${joinWithAnd(stalled)} can't log, so a write gets only ${acks}, which is no quorum.`;
+  const [cannot, gets] = tense === 'present' ? ["can't", 'gets'] : ["couldn't", 'got'];
+  return `${joinWithAnd(stalled)} ${cannot} log, so a write ${gets} only ${acks}, which is no quorum`;
+}
+
+function act(names: readonly string[], [one, many, past]: readonly [string, string, string], tense: Tense): string {
+  const present = names.length === 1 ? one : many;
+  return `${joinWithAnd(names)} ${tense === 'past' ? past : present}`;
 }

@@ -1,12 +1,13 @@
 /**
- * Decides why no leader serves although a quorum can talk: who waits for what, and whether the attempts keep failing.
- * The caption, result cards, the terminal's story, and Why? all take it from here.
+ * Decides why no write can commit although a quorum can talk: who waits for what, and whether the attempts keep
+ * failing. The caption, result cards, the terminal's story, and Why? all take it from here.
  */
 
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, listServersInContact } from '../../ensemble/health.ts';
 import { nextTime } from '../../kernel/run.ts';
 import type { CauseEvidence } from '../causes/evidence.ts';
+import { findStandstill, makeElectionHistory, recordElectionNote, type Standstill } from '../facts/standstill.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { findFirstWait, isForVote, serverCountdowns, type CountdownKind, type Wait } from './countdowns.ts';
 import type { Departure } from './loops.ts';
@@ -17,6 +18,8 @@ export type FailingServer = Pick<Departure, 'name' | 'note'>;
 
 /** At least one of its facts is set. A wait says what its timer will do, and not that the outage ends then. */
 export interface Holdup {
+  /** Set if the outage can't end by itself, which says more than the other facts. */
+  readonly standstill: Standstill | null;
   readonly wait: Wait | null;
   readonly failing: FailingServer | null;
   /** Set only if there's no timer to wait for. */
@@ -35,7 +38,7 @@ export interface LastingHoldup extends Holdup {
   readonly after: number;
 }
 
-type Evidence = Pick<CauseEvidence, 'entries' | 'faultSnapshots'>;
+type Evidence = Pick<CauseEvidence, 'entries' | 'faultSnapshots' | 'details'>;
 
 /** A server that still waits for its old leader can't join a new one, and a winner's wait explains its followers'. */
 const PRIORITY: readonly CountdownKind[] = [
@@ -54,9 +57,15 @@ const STUCK_US = 1_000_000;
 export const LASTING_US = 2_000_000;
 const SAMPLE_US = 1_000_000;
 
-/** Returns what holds up the ensemble at `time`; null if a leader works, if none is possible, or if nothing does. */
+/** Returns what holds up the ensemble at `time`; null if writes can commit, if none is possible, or if nothing does. */
 export function findHoldup(ensemble: Ensemble, evidence: Evidence, time: number): Holdup | null {
-  if (findWorkingQuorum(ensemble) !== null) return null;
+  if (findWorkingQuorum(ensemble) !== null) {
+    const standstill = findStandstill(ensemble, makeElectionHistory());
+    if (standstill === null) return null;
+
+    const since = findLastFaultChange(evidence, ensemble.world.events).at;
+    return { standstill, wait: null, failing: null, stuck: null, since };
+  }
 
   // What a minority waits for doesn't matter.
   const servers = listServersInContact(ensemble);
@@ -70,9 +79,27 @@ export function findHoldup(ensemble: Ensemble, evidence: Evidence, time: number)
     .filter(({ node }) => servers.some((each) => each.node === node))
     .filter((countdown) => stuck === null || !isForVote(countdown));
   const wait = findFirstWait(countdowns, PRIORITY);
-  if (wait !== null) return { wait, failing, stuck: null, since };
+  const standstill = findRecordedStandstill(ensemble, evidence);
+  if (wait !== null) return { standstill, wait, failing, stuck: null, since };
 
-  return failing === null && stuck === null ? null : { wait, failing, stuck, since };
+  return (standstill ?? failing ?? stuck) === null ? null : { standstill, wait, failing, stuck, since };
+}
+
+function findRecordedStandstill(ensemble: Ensemble, evidence: Evidence): Standstill | null {
+  const { details, faultSnapshots } = evidence;
+  const { events } = ensemble.world;
+
+  // Only a cut keeps a winner from hearing its voters, and a large election has many votes to go through.
+  const obstacles = faultSnapshots[countUpToEvent(faultSnapshots, events) - 1]?.obstacles ?? [];
+  if (!obstacles.some(({ source }) => source === 'cut')) return null;
+
+  const history = makeElectionHistory();
+  const since = countUpToEvent(details, findLastTurn(evidence, events));
+  for (const { node, notes } of details.slice(since, countUpToEvent(details, events))) {
+    for (const note of notes) recordElectionNote(history, node, note);
+  }
+
+  return findStandstill(ensemble, history);
 }
 
 /** Returns whether a wait is for syncLimit, which every story already tells when it runs out. */
@@ -104,7 +131,8 @@ export function recordHoldup(holdups: LastingHoldup[], ensemble: Ensemble, evide
 }
 
 /** Returns a rank. Within one outage, only a holdup of a higher rank is news. */
-function gravityOf({ failing, stuck }: Holdup): number {
+function gravityOf({ standstill, failing, stuck }: Holdup): number {
+  if (standstill !== null) return 3;
   if (failing !== null) return 2;
   return stuck === null ? 0 : 1;
 }

@@ -19,6 +19,7 @@ import { nodeOf } from '../../kernel/node-index.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
 import { configsKnownToServer, listDestroyedVoters } from '../facts/membership.ts';
 import type { RunMoment } from '../facts/session-deadline.ts';
+import type { Standstill } from '../facts/standstill.ts';
 import { doTreesDiffer } from '../logs/gap.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { findRollback } from '../record/commits.ts';
@@ -42,6 +43,7 @@ export type Condition =
   | ({ readonly kind: 'countdown' } & Wait)
   | { readonly kind: 'not-started' }
   | { readonly kind: 'no-quorum' }
+  | { readonly kind: 'standstill'; readonly cause: Standstill }
   /** The servers that could form a quorum are still following a leader that can't. */
   | {
       readonly kind: 'unnoticed';
@@ -111,7 +113,8 @@ export function findCondition(
   time: number,
   laggards: readonly AbsentServer[] = [],
 ): Condition {
-  const holdup = quorum === null ? findHoldup(ensemble, eventLog, time) : null;
+  const holdup = findHoldup(ensemble, eventLog, time);
+  if (holdup?.standstill) return { kind: 'standstill', cause: holdup.standstill };
   if (holdup !== null) return heldUpCondition(ensemble, holdup);
 
   // Without a working leader, it doesn't matter who waits to reach a server. With one, an old leader's step-down doesn't.

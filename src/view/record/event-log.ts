@@ -191,7 +191,12 @@ export interface RunChecks {
 }
 
 /** Records the latest event, which the measurements, the checker, and the trace have already seen. */
-export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements, checker }: RunChecks, trace: Trace): void {
+export function logEvent(
+  eventLog: EventLog,
+  ensemble: Ensemble,
+  { measurements, checker }: RunChecks,
+  trace: Trace,
+): void {
   const { record } = ensemble.world;
   addEventToDiagram(eventLog.diagram, ensemble);
   recordLogHistory(eventLog.logs, ensemble);

@@ -13,6 +13,7 @@ import { makeLineObserver } from '../../../simulation/line-observer.ts';
 import type { RunResult } from '../../../simulation/result.ts';
 import type { Run } from '../../../simulation/run-scenario.ts';
 import { makeTranscriber, type TranscriptLine } from '../../../simulation/transcript.ts';
+import { findLinkChange, foldLinkChanges } from '../../../text/narration/cut-links.ts';
 import { listNames, NAMES_MAX } from '../../../text/narration/together.ts';
 import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../../zookeeper/zab/txn.ts';
@@ -117,7 +118,9 @@ export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
       result === null ? withoutRows : makeBlockRows(scenario, [...new Set(blocks.values())], observer, result);
     const select = (lines: readonly NarratedLine[]): NarratedLine[] =>
       withWarningMarks(applyRows(withoutPromptRequests(foldCatches(lines, catches), observer)), run, result);
-    return { last, fold: (lines) => foldRepeats(foldCommits(foldTogether(select(lines), names), names)) };
+    const foldCuts = (lines: readonly NarratedLine[]): NarratedLine[] =>
+      foldLinkChanges(lines, ({ note }) => findLinkChange(note, names));
+    return { last, fold: (lines) => foldRepeats(foldCommits(foldTogether(foldCuts(select(lines)), names), names)) };
   };
 
   return { names, next, finish };

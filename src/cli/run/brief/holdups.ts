@@ -9,7 +9,7 @@ import type { Run } from '../../../simulation/run-scenario.ts';
 import type { CauseEvidence } from '../../../view/causes/evidence.ts';
 import { describeHoldup } from '../../../view/holdup-text.ts';
 import { findFirstWait, serverCountdowns } from '../../../view/live/countdowns.ts';
-import { LASTING_US, recordHoldup, type LastingHoldup } from '../../../view/live/holdup.ts';
+import { findHoldup, LASTING_US, recordHoldup, type LastingHoldup } from '../../../view/live/holdup.ts';
 import type { NarratedLine } from '../narrated-line.ts';
 import type { Narration } from '../narrator.ts';
 
@@ -49,7 +49,7 @@ export function withHoldups(narration: Narration, run: Run, evidence: CauseEvide
 
   const finish: Narration['finish'] = (result) => {
     const { last, fold } = narration.finish(result);
-    return { last: [...tell(run.ensemble), ...last], fold };
+    return { last: [...tell(run.ensemble), ...tellStandstill(run.ensemble, evidence, holdups), ...last], fold };
   };
 
   return { ...narration, next, finish };
@@ -64,6 +64,21 @@ function tellUnfinishedWait(ensemble: Ensemble): NarratedLine[] {
   const wait = findFirstWait(serverCountdowns(ensemble, at), ['follower', 'leader', 'joining']);
   if (wait === null) return [];
 
-  const text = describeHoldup({ wait, failing: null, stuck: null }, at);
+  const text = describeHoldup({ standstill: null, wait, failing: null, stuck: null }, at);
+  return [{ event, at, subject: '', note: null, text, reasons: [] }];
+}
+
+/** Returns a line if the run ends in an outage that would never have ended. */
+function tellStandstill(ensemble: Ensemble, evidence: CauseEvidence, told: readonly LastingHoldup[]): NarratedLine[] {
+  const { events: event, now: at } = ensemble.world;
+  const holdup = findHoldup(ensemble, evidence, at);
+  if (holdup === null || holdup.standstill === null) return [];
+
+  const cause = describeHoldup(holdup, at);
+  const last = told.at(-1);
+  const isTold = last !== undefined && describeHoldup(last, at) === cause;
+  const text = isTold
+    ? 'the run ends, and still no write can commit'
+    : `the run ends while no write can commit: ${cause}`;
   return [{ event, at, subject: '', note: null, text, reasons: [] }];
 }

@@ -1,9 +1,19 @@
 /** The cause of a write that has too few acks. */
 
 import { joinFirstFew } from '../../../base/english.ts';
+import { describeOffice } from '../../../view/facts/standstill-text.ts';
+import type { LeaderCannotLog } from '../../../view/facts/standstill.ts';
 import { describeStop, type Stop } from './servers.ts';
 
-type Silence = 'cut-off' | 'cut-to-leader' | 'cut-from-leader' | 'outside' | 'unlogged' | 'unsynced' | 'unheard';
+type Silence =
+  | 'cut-off'
+  | 'cut-to-leader'
+  | 'cut-from-leader'
+  | 'outside'
+  | 'stalled'
+  | 'unlogged'
+  | 'unsynced'
+  | 'unheard';
 
 /** Why the leader has no ack from a voter. `deed` says what a fault did to the proposal or to its ack. */
 export type MissingAck =
@@ -11,6 +21,7 @@ export type MissingAck =
   | { readonly name: string; readonly why: 'caught'; readonly deed: string };
 
 interface Unacked {
+  readonly standstill: LeaderCannotLog | null;
   readonly leader: string;
   readonly client: string;
   readonly zxid: string;
@@ -22,11 +33,13 @@ interface Unacked {
 const CAUGHT_MAX = 3;
 
 export const ACK_WORDINGS = {
-  unacked: ({ leader, client, zxid, acks, needed, missing }: Unacked) => {
+  unacked: ({ standstill, leader, client, zxid, acks, needed, missing }: Unacked) => {
     const count = `${acks === 0 ? 'none' : `only ${acks}`} of the ${needed} acks`;
     const kinds = [...new Set(missing.map(({ why }) => why))];
     const reasons = kinds.map((why) => describeMissing(why, missing, leader));
-    return `${leader} had ${count} that it needed to commit ${client}'s write ${zxid} (${reasons.join('; ')})`;
+    const office =
+      standstill === null || standstill.followers.length === 0 ? '' : `, and ${describeOffice(standstill, 'past')}`;
+    return `${leader} had ${count} that it needed to commit ${client}'s write ${zxid} (${reasons.join('; ')})${office}`;
   },
 };
 
@@ -45,6 +58,8 @@ function describeMissing(why: MissingAck['why'], missing: readonly MissingAck[],
       return `the ${link} from ${leader} to ${who} ${was} cut`;
     case 'outside':
       return `${who} ${was}n't connected to ${leader} as ${names.length === 1 ? 'a follower' : 'followers'}`;
+    case 'stalled':
+      return `${names.length === 1 ? `${who}'s SyncThread` : `the SyncThreads of ${who}`} had stalled`;
     case 'unlogged':
       return `${who} hadn't logged it`;
     case 'unsynced':
