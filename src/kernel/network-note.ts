@@ -64,11 +64,19 @@ export type NetworkNote =
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })
   /**
    * Noted by a timeout that closes a connection: the oldest packet, in either direction, that nobody had read. `sent`
-   * is the event that sent it.
+   * is the event that sent it, and `isCaught` is set if a message rule holds it.
    */
-  | (AboutPacket & { readonly type: 'packet-overdue'; readonly sent: number; readonly afterUs: number })
+  | (AboutPacket & {
+      readonly type: 'packet-overdue';
+      readonly sent: number;
+      readonly afterUs: number;
+      readonly isCaught: boolean;
+    })
   /** Noted by the event that reads the reset. `other` is the node at the far end. */
   | { readonly type: 'connection-reset'; readonly other: number; readonly port: string; readonly why: ResetReason };
+
+/** Stands for the end of a stream, which a cut can hold up like any packet. */
+export const FIN = { type: 'FIN' } as const;
 
 export function aboutPacket(link: Readonly<LinkPart>, side: Side, { type, zxid = -1 }: Item): AboutPacket {
   return {
@@ -87,16 +95,21 @@ export function noteNetwork({ record }: World, note: NetworkNote): void {
 /** No event causes a timeout, so this note is the only link to what held the connection up. */
 export function noteOverdue(world: World, link: Readonly<LinkPart>): void {
   const due = ([0, 1] as const).flatMap((side) => {
-    const { items, head } = link.flows[side].queue;
-    const entry = items[head];
+    const { queue, end } = link.flows[side];
+    const entry = queue.items[queue.head] ?? (end?.held === true ? { ...end, packet: FIN } : undefined);
     return entry === undefined ? [] : { side, entry };
   });
   const [oldest] = due.sort((a, b) => a.entry.cause - b.entry.cause);
   if (oldest === undefined) return;
 
-  const { packet, cause: sent, sentAt } = oldest.entry;
-  const afterUs = world.now - sentAt;
-  noteNetwork(world, { type: 'packet-overdue', ...aboutPacket(link, oldest.side, packet), sent, afterUs });
+  const { packet, cause: sent, sentAt = world.now, held } = oldest.entry;
+  noteNetwork(world, {
+    type: 'packet-overdue',
+    ...aboutPacket(link, oldest.side, packet),
+    sent,
+    afterUs: world.now - sentAt,
+    isCaught: held === 'rule',
+  });
 }
 
 /**

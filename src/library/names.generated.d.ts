@@ -139,10 +139,10 @@ export type NoteType =
   | 'client-registration' | 'workload-request' | 'workload-sent' | 'client-invoked' | 'client-returned' | 'client-event'
   | 'client-resets-watches' | 'client-watches-on' | 'client-dials' | 'client-attempt-failed' | 'client-pings' | 'client-sent'
   | 'node-up' | 'node-added' | 'members-given' | 'disk-wiped' | 'node-down' | 'node-paused' | 'node-resumed' | 'acted' | 'calm'
-  | 'script' | 'outside-heard' | 'outside-lost' | 'said' | 'packet-dropped' | 'packet-retransmitted' | 'connection-reset'
-  | 'packet-caught' | 'program-started' | 'program-requested' | 'program-reported' | 'program-logged' | 'program-failed'
-  | 'program-warned' | 'program-asserted' | 'call-sent' | 'call-received' | 'call-answered' | 'call-ended' | 'measure-began'
-  | 'measure-ended' | 'disk-failed' | (string & {});
+  | 'script' | 'outside-heard' | 'outside-lost' | 'said' | 'packet-dropped' | 'packet-retransmitted' | 'packet-overdue'
+  | 'connection-reset' | 'packet-caught' | 'program-started' | 'program-requested' | 'program-reported' | 'program-logged'
+  | 'program-failed' | 'program-warned' | 'program-asserted' | 'call-sent' | 'call-received' | 'call-answered' | 'call-ended'
+  | 'measure-began' | 'measure-ended' | 'disk-failed' | (string & {});
 
 /** The type of a watch event. */
 export type WatchEventType =

@@ -142,8 +142,9 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
     );
   },
   'held-up': ({ standstill, wait, failing, stuck }, run) => {
-    if (standstill?.kind === 'leader-cannot-log')
+    if (standstill?.kind === 'leader-cannot-log') {
       return leaders(run).includes(standstill.leader) && acted(run, 'stall');
+    }
     if (standstill !== null) return standstill.unheard.every((name) => !run.reaches(name, standstill.winner));
     if (failing !== null) return run.find('left-role', failing.name).length >= 1 && run.find('left-role').length >= 2;
     if (stuck !== null) return run.isRunning(stuck.name) && acted(run, stuck.stalledThread === null ? 'disk' : 'stall');

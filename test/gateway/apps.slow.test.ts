@@ -64,7 +64,9 @@ async function narrationOf(name: string): Promise<string[]> {
   await ensemble.stop();
   const { scenario, options, session } = parseScenarioOrRecording(readFileSync(record, 'utf8'), record);
   const ledger = makeClientActivityLog();
-  const simulation = openSimulation(openRun(scenario, options), (now) => recordClientActivity(ledger, now));
+  const simulation = openSimulation(openRun(scenario, { ...options, traced: true }), (now) =>
+    recordClientActivity(ledger, now),
+  );
   advanceSimulation(simulation);
   expect(findReplayDivergence(session!, simulation)).toBeNull();
   return condenseHistory(clientHistory(ledger, name) ?? []).map(({ text }) => text);

@@ -51,6 +51,9 @@ test.for([
   ['cut: alice <> s1', SILENCE, 'a partition separates it from s1'],
   ['expire: alice', CLOSE, 'its session expired'],
   ['kill: s1', CLOSE, 's1 was killed'],
+  ['cut: alice > s1, wait: 1s, kill: s1', CLOSE, 's1 was killed'],
+  ['cut-off: alice, wait: 6s, kill: leader', SILENCE, "it's cut off from all servers"],
+  ['hold: { to: alice }, wait: 6s, cut: alice <> s1', SILENCE, SILENCE],
 ] as const)(
   "after %s, the narration says what the client saw, and Story agrees with the client's history",
   ([faults, seen, cause]) => {
@@ -65,6 +68,11 @@ test('a follower that has lost its leader drops its clients, also among five ser
     's1 drops its clients while it has no leader',
     's1 left the quorum after s5 was killed',
   ]);
+});
+
+test("a pause after the server has hung up isn't blamed", () => {
+  const { accounts } = play('link: { from: s1, to: alice, latency: 300ms }, kill: s3, wait: 100ms, pause: s1');
+  expect(accounts.at(-1)).toBe('s1 left the quorum after s3 was killed');
 });
 
 test("a branch remembers the evidence from before its start, and none of its parent's future", () => {

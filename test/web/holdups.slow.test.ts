@@ -1,6 +1,8 @@
 // When a quorum can talk but no leader serves, every interface says what the servers are waiting for.
 
 import { expect, test } from 'vitest';
+import { liveViewModel } from '../../src/view/live/view-model.ts';
+import { conditionText } from '../../web/text/captions.ts';
 import { headlineText, listRemarks } from '../../web/text/fault-result.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch } from '../../web/worker/session.ts';
@@ -75,3 +77,17 @@ test('in generated runs, nearly every stalled moment is explained, and every tim
   expect(captions.filter((caption) => EXPLAINED.test(caption)).length / captions.length).toBeGreaterThan(0.9);
   expect(outcomes.filter((outcome) => outcome.endsWith('wrong'))).toEqual([]);
 }, 120_000);
+
+test("the caption and the result say why a leader that can't log stays in office", () => {
+  const plan = planOf([2, { cut: 's1 <> s3' }], [3, { stall: { server: 's3', thread: 'SyncThread' } }]);
+  const session = openStall(plan);
+  examineStall(plan, session);
+  const { eventLog } = activeBranch(session);
+  const { ensemble } = session.cursor;
+  const { now } = ensemble.world;
+
+  expect(conditionText(liveViewModel(ensemble, eventLog, now).condition, now)).toContain('But s3 can’t log');
+  expect(listRemarks(eventLog.live.faults.results.at(-1)!).join(' ')).toContain(
+    'so s3 stayed in office, but s3 couldn’t log',
+  );
+});

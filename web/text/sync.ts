@@ -16,7 +16,14 @@ export function logReportText({ leader, learner, lastZxid }: LogReport): string 
 export const upToDateText = ({ leader, learner }: Sync): string =>
   `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
 
-export function syncChoiceText({ leader, learner, mode, releaseMode, reason, lastZxid, proposals }: Sync): string {
+export function syncChoiceText(sync: Sync): string {
+  const { leader, learner, mode, releaseMode, reason, lastZxid, proposals, outstanding } = sync;
+  if (outstanding > 0 && (reason === 'equal' || reason === 'behind')) {
+    const missing = proposals === 0 ? 'nothing committed' : pluralize(proposals, 'transaction');
+    const pending = pluralize(outstanding, 'uncommitted proposal');
+    return `${learner} is missing ${missing}, ${proposals === 0 ? 'but' : 'and'} ${leader}’s DIFF ${proposals === 0 ? 'brings' : 'also brings'} ${pending}.`;
+  }
+
   const snap = `so ${leader} sends a full snapshot (SNAP).`;
   const extra = `${learner}’s log ends at ${zxidText(lastZxid)}, which ${leader} hasn’t committed`;
   return {

@@ -61,7 +61,7 @@ export const WORDINGS: Readonly<Record<FaultAction['verb'], Wording | null>> = {
   start: { command: 'start', active: 'started' },
   resume: { command: 'resume', active: 'resumed' },
   unstall: { command: 'resume', active: 'resumed', part: 'thread' },
-  'let-back': { command: 'reconnect', active: 'reconnected' },
+  'let-back': { command: 'reconnect', active: 'ended the cut-off of', passive: 'no longer cut off' },
   mend: { command: 'restore', active: 'restored' },
   heal: { command: 'heal', active: 'healed', subject: ['the network', false] },
   calm: { command: 'clear', active: 'cleared', subject: ['all faults', true] },

@@ -2,6 +2,7 @@
 
 import type { EventNote } from '../../actions/note.ts';
 import { joinFirstFew } from '../../base/english.ts';
+import { compareText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { lastingText } from './ensemble.ts';
 
@@ -34,10 +35,13 @@ export function describeSides(directions: readonly Direction[]): string | null {
     new Set(directions.filter(([from, to]) => a.has(from) && b.has(to)).map(String)).size;
   const links = senders.size * receivers.size;
   const [there, back] = [count(senders, receivers), count(receivers, senders)];
-  if (links === 1 || there !== links || (back !== 0 && back !== links) || there + back !== directions.length)
+  if (links === 1 || there !== links || (back !== 0 && back !== links) || there + back !== directions.length) {
     return null;
+  }
 
-  return `${back === 0 ? '' : 'both ways '}from ${joinFirstFew([...senders])} to ${joinFirstFew([...receivers])}`;
+  const list = (names: Set<string>): string =>
+    joinFirstFew([...names].sort((a, b) => a.length - b.length || compareText(a, b)));
+  return `${back === 0 ? '' : 'both ways '}from ${list(senders)} to ${list(receivers)}`;
 }
 
 /** Replaces neighboring lines that change all the links between two groups at one instant by a single line. */

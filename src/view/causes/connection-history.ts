@@ -201,9 +201,9 @@ function findClose(
 function applyChange(history: ConnectionHistory, change: ConnectionChange): void {
   history.changes.push(change);
   if (change.kind === 'client') history.clients.set(change.node, change.connection);
-  else if (change.kind === 'close')
+  else if (change.kind === 'close') {
     history.closed.set(change.link, { ...change, servedAt: history.serving.get(change.node) ?? null });
-  else applyServerNote(history, change.event, change.node, change.note);
+  } else applyServerNote(history, change.event, change.node, change.note);
 }
 
 function applyServerNote(history: ConnectionHistory, event: number, node: number, note: EventNote): void {

@@ -14,6 +14,7 @@ import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { faultsOn, proveActions, proveBlocked, proveCause, proveRule, type Proof } from '../facts/causes.ts';
 import { faultActionAt, lastingOnsetsAt } from '../record/fault-spans.ts';
 import type { ConnectionHistory, Departure, ServerClose } from './connection-history.ts';
+import type { Silence } from './obstacles.ts';
 import { findUnanswered, type RecordedRun } from './timeouts.ts';
 
 export interface LostConnection {
@@ -70,9 +71,22 @@ export function explainClientLoss(
   if (!notes.some(isClientTimeout)) return explainLostConnection(run, loss, history);
 
   // A client that gives up as soon as it resumes has had no chance to send anything.
-  const pause = now - (own.resumedAt ?? -Infinity) <= AT_ONCE_US ? own.pause : null;
-  const since = pause ?? findUnanswered(run, { ...record, notes }, own.server)?.since;
-  return since === undefined ? null : explainSilence(run, loss, since);
+  if (own.pause !== null && now - (own.resumedAt ?? -Infinity) <= AT_ONCE_US) {
+    // The server may already have been silent when the pause began.
+    const silence = { listener: client, peer: own.server, since: own.pause, until: record.id };
+    const faults = proveBlocked(run, silence).slice(0, 1);
+    const earlier = faults[0] === own.pause ? null : explainSilence(run, loss, silence);
+    return (
+      earlier ??
+      blame(
+        { why: 'client-paused' },
+        faults.filter((fault) => fault === own.pause),
+      )
+    );
+  }
+
+  const silence = findUnanswered(run, { ...record, notes }, own.server);
+  return silence && explainSilence(run, loss, silence);
 }
 
 function isClientTimeout(note: EventNote): boolean {
@@ -119,19 +133,17 @@ function lastAction({ evidence }: RecordedRun, faults: Proof): Action | null {
   return faultActionAt(evidence.faultSnapshots, faults.at(-1) ?? -1);
 }
 
-/** Explains why nothing has come through since an event. A server's fault or a cut counts only while it lasts. */
-function explainSilence(run: RecordedRun, loss: LostConnection, since: number): ExplainedLoss | null {
+/** Returns null unless a cut or a server's fault that still lasts has let nothing through. */
+function explainSilence(run: RecordedRun, loss: LostConnection, silence: Silence): ExplainedLoss | null {
   const { events } = run.ensemble.world;
-  const faults = proveBlocked(run, { listener: loss.client, peer: loss.server, since, until: events + 1 });
+  const faults = proveBlocked(run, silence);
   const fault = lastAction(run, faults);
-  if (fault === null) return null;
-  if (fault.type === 'pause' && fault.node === loss.client) return blame({ why: 'client-paused' }, faults);
+  if (fault === null || fault.type === 'app-process' || ('node' in fault && fault.node !== loss.server)) return null;
   if (!lastingOnsetsAt(run.evidence.faultSnapshots, events).includes(faults.at(-1) ?? -1)) return null;
 
   const server = makeNameLookup(run.ensemble).node(loss.server);
   if (fault.type === 'pause') return blame({ why: 'paused', server }, faults);
   if (ENDS_PROCESS.includes(fault.type)) return blame({ why: 'crashed', server, verb: fault.type }, faults);
-  if (fault.type === 'app-process') return null;
   return blame(loss.isCutOff ? { why: 'cut-off' } : { why: 'partitioned', server }, faults);
 }
 
@@ -193,7 +205,12 @@ function explainRealClient(run: RecordedRun, loss: LostConnection): ExplainedLos
   if (loss.connection === null || outside === null) return null;
 
   const names = makeNameLookup(run.ensemble);
-  const silence = explainSilence(run, loss, world.events);
+  const silence = explainSilence(run, loss, {
+    listener: loss.client,
+    peer: loss.server,
+    since: world.events,
+    until: world.events + 1,
+  });
   if (silence !== null || loss.isCutOff) return silence ?? blame({ why: 'cut-off' });
 
   // A partition between the programs of `zablab/node` cuts single connections.

@@ -6,6 +6,7 @@ import { kindOf } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { traceRowAt, type Trace } from '../../ensemble/trace.ts';
 import { clientView, findServer } from '../../ensemble/views.ts';
+import { FIN } from '../../kernel/network-note.ts';
 import type { HandlerCloseReason, LeaveReason } from '../../zookeeper/zab/note.ts';
 import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
 import { RECV_WORKER } from '../../zookeeper/zab/thread-kinds.ts';
@@ -149,18 +150,22 @@ function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote):
   }
 }
 
-/** Returns how long a client that times out had waited for the network or a process; null if no packet was held up. */
-export function findUnanswered({ ensemble, trace }: RecordedRun, event: NotedEvent, peer: number): Silence | null {
-  const silence = { listener: event.node, peer, until: event.id };
+/** Returns the way and the wait of the packet that a client timed out on; null if the network and its peer owed none. */
+export function findUnanswered({ ensemble, trace }: RecordedRun, event: NotedEvent, server: number): Silence | null {
   const overdue = event.notes.find((note) => note.type === 'packet-overdue');
   if (overdue !== undefined) {
-    const isWorthTelling = overdue.afterUs >= clientView(ensemble, event.node).timeoutMs * 1000 * LATE_SHARE;
-    return isWorthTelling || isAttempt(event) ? { ...silence, since: overdue.sent } : null;
+    const { sender, receiver, sent, packet, afterUs, isCaught } = overdue;
+    const isEarly = afterUs >= clientView(ensemble, event.node).timeoutMs * 1000 * LATE_SHARE;
+
+    // A server that hangs up discards the packets that it was owed, however old they were.
+    const isWorthTelling = isEarly || packet === FIN.type || isAttempt(event);
+    return isWorthTelling && !isCaught ? { listener: receiver, peer: sender, since: sent, until: event.id } : null;
   }
 
   // An attempt whose SYN is still unanswered has no connection to close, so it's interrupted.
   const row = traceRowAt(trace, event.id);
-  return row?.kind.endsWith('>interrupt') === true ? { ...silence, since: row.cause } : null;
+  if (row?.kind.endsWith('>interrupt') !== true) return null;
+  return { listener: server, peer: event.node, since: row.cause, until: event.id };
 }
 
 function isAttempt({ notes }: NotedEvent): boolean {

@@ -1,6 +1,7 @@
 /** Finds the servers that a repaired cut still holds up, because TCP hasn't retransmitted yet. */
 
-import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { peek } from '../../base/parts.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
 import { currentServers, isServer } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
@@ -38,11 +39,23 @@ export function findBackoff(
     quorum?.members.some((member) => member.node === node) !== true ||
     countdowns.some((each) => each.kind === 'follower' && each.node === node);
   const waiting = currentServers(ensemble).filter(
-    ({ node }) => waits.some((wait) => isWaitOf(wait, node)) && isHeldUp(node),
+    (server) => waits.some((wait) => concerns(ensemble, wait, server)) && isHeldUp(server.node),
   );
 
-  const last = waits.findLast((wait) => waiting.some(({ node }) => isWaitOf(wait, node)));
+  const last = waits.findLast((wait) => waiting.some((server) => concerns(ensemble, wait, server)));
   return last === undefined
     ? null
     : { names: waiting.map(({ name }) => name), endsAt: last.at, lengthUs: last.at - repairedAt };
+}
+
+/** A learner needs only its connection to its leader. */
+function concerns(ensemble: Ensemble, wait: AwaitedRetransmission, { node, refs }: ServerHandle): boolean {
+  if (!isWaitOf(wait, node)) return false;
+
+  const { parts } = ensemble.world;
+  const { state } = peek(parts, refs.peer);
+  if (state !== 'FOLLOWING' && state !== 'OBSERVING') return true;
+
+  const { leader } = peek(parts, refs.learner);
+  return ensemble.servers.some((server) => server.sid === leader && isWaitOf(wait, server.node));
 }

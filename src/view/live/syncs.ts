@@ -18,6 +18,7 @@ import { newestSnapshot, readServerLog } from '../facts/server-log.ts';
 import { isSuperseded } from '../facts/transactions.ts';
 import { countZxids } from '../logs/collapse.ts';
 import { findLogGap, type LearnerPair, type LogGap } from '../logs/gap.ts';
+import { outstandingProposals } from '../logs/proposals.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -99,8 +100,10 @@ export interface Sync extends LogReport {
   readonly reason: SyncReason;
   /** The learner's newest snapshot beforehand. */
   readonly snapshot: Zxid;
-  /** Committed transactions that follow a DIFF or a TRUNC. The parcel also has those that still wait for acks. */
+  /** Committed transactions that follow a DIFF or a TRUNC. */
   readonly proposals: number;
+  /** Those that still wait for acks, which the parcel has too. */
+  readonly outstanding: number;
   readonly parcel: Parcel;
   /** The events that sent the first packet, NEWLEADER, and UPTODATE; each is null until then. */
   readonly sent: number | null;
@@ -235,6 +238,7 @@ function plannedSync(ensemble: Ensemble, eventLog: EventLog, note: PlanNote): Sy
     releaseMode,
     reason: findReason(note, gap),
     proposals,
+    outstanding: outstandingProposals(ensemble).find(({ node }) => node === leaderNode)?.proposals.length ?? 0,
     parcel: plannedParcel(ensemble, eventLog, note),
   };
 

@@ -209,3 +209,24 @@ test('an expiry names the server that last served the session, and not one that 
   const out = await narrate(head, ['alice: create -e /me', 'partition: [[s1, s2, alice]]', 'wait: 15s']);
   expect(out).toContain(`last connected to ${/connects to (s\d)/.exec(out)![1]}.`);
 });
+
+test("an election that never ends is told with its cause, after one line for the sites' cut", async () => {
+  const keys = ['ensemble: { servers: 5 }', 'sites: { east: [s1, s2], mid: [s3], west: [s4, s5] }'];
+  const lines = ['cut: east <> west', 'power-loss: s5', '{ until: new leader, within: 25s }'];
+  const out = (await narrate(keys, lines)).replaceAll(/\s+/g, ' ');
+
+  expect(countOf(out, '-- the links are cut both ways from s1 and s2 to s4 and s5')).toBe(2);
+  expect(out).toContain("choose s4, but s4 can't hear s1 or s2");
+  expect(out).toMatch(/Why\? .*chose s4, but s4 couldn't hear s1 or s2/);
+});
+
+test("a leader that can't log is told at the end of a run that passes, and in a write's Why?", async () => {
+  const faults = ['a: create /k', 'cut: s1 <> s3', 'stall: { server: s3, thread: SyncThread }'];
+  const keys = ['clients: [{ name: a, servers: s2 }]'];
+  const passed = await narrate(keys, [...faults, 'wait: 5s']);
+  const failed = await narrate(keys, [...faults, '{ a: set /k x, expect: ok }']);
+
+  expect(passed).toContain("-- s2 answers s3's pings, so s3 stays in office, but s3 can't log");
+  expect(passed).toContain('-- the run ends, and still no write can commit');
+  expect(failed.replaceAll(/\s+/g, ' ')).toContain("s3's SyncThread had stalled), and s2 answered s3's pings");
+});
