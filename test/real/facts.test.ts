@@ -5,8 +5,8 @@ import { performAction } from '../../src/actions/action.ts';
 import { notesOf } from '../../src/actions/note.ts';
 import { makeZxid } from '../../src/base/zxid.ts';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
+import { PROGRAM_EXTRAS } from '../../src/ensemble/program-extras.ts';
 import type { RealServerObservation } from '../../src/ensemble/real-action.ts';
-import { realServerProgram } from '../../src/ensemble/real-server.ts';
 import { makeServerOptions, makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { serverContextOf } from '../../src/ensemble/views.ts';
 import { acceptsClients } from '../../src/gateway/status.ts';
@@ -19,7 +19,7 @@ function makeReal() {
   const ensemble = makeEnsemble(
     makeEnsembleSpec({
       servers: makeServerOptions(3).map((server, i) => (i === 0 ? { ...server, isReal: true } : server)),
-      realServerProgram,
+      extras: PROGRAM_EXTRAS,
     }),
   );
 

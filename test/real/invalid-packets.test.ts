@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { performAction } from '../../src/actions/action.ts';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
-import { realServerProgram } from '../../src/ensemble/real-server.ts';
+import { PROGRAM_EXTRAS } from '../../src/ensemble/program-extras.ts';
 import { makeServerOptions, makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { serverView } from '../../src/ensemble/views.ts';
 import { runUntil } from '../../src/kernel/run.ts';
@@ -17,7 +17,7 @@ const REAL = 2;
 
 async function openClientPort() {
   const servers = makeServerOptions(3).map((server, i) => (i === REAL ? { ...server, isReal: true as const } : server));
-  const ensemble = makeEnsemble(makeEnsembleSpec({ servers, realServerProgram }));
+  const ensemble = makeEnsemble(makeEnsembleSpec({ servers, extras: PROGRAM_EXTRAS }));
   const { world } = ensemble;
   for (const node of [0, 1, REAL]) performAction(ensemble, { type: 'start', node });
   runUntil(world, 2_000_000);
