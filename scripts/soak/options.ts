@@ -40,6 +40,14 @@ export function readOptions(args: readonly string[], today: Temporal.PlainDate):
     throw new Error(`--seed must be a whole number of up to nine digits, but got "${values.seed}".`);
   }
 
+  // Without its `--`, npm keeps an option for itself, and passes on only the value.
+  const stray = names.find((name) => /^[\d.]*\d$/.test(name));
+  if (stray !== undefined) {
+    throw new Error(
+      `${stray} needs an option before it, and npm needs "--" before the options, as in npm run soak -- --minutes 5.`,
+    );
+  }
+
   const defaultMinutes = names.length === 0 ? DEFAULT_MINUTES : null;
   const minutes = values.minutes === undefined ? defaultMinutes : readMinutes(values.minutes);
   return { seed: Number(values.seed), minutes, names, updatesGoldens: values.update, wantsHelp: values.help };

@@ -17,6 +17,8 @@ interface TestFailure {
   readonly diff?: string;
 }
 
+const RUNNER_FRAME = /\n +at .*(?:node_modules\/@?vitest\/|new Promise \(<anonymous>).*/g;
+
 export class SoakReporter implements Reporter {
   onTestCaseResult(test: TestCase): void {
     const result = test.result();
@@ -43,7 +45,9 @@ export function reportUnhandledError(error: TestFailure & { readonly VITEST_TEST
 }
 
 function sendFailure(path: string | null, title: string, errors: readonly TestFailure[]): void {
-  const details = errors.flatMap(({ stack, message, diff }) => [stack ?? message, diff ?? []].flat());
+  const details = errors.flatMap(({ stack, message, diff }) =>
+    [stack?.replaceAll(RUNNER_FRAME, '') ?? message, diff ?? []].flat(),
+  );
   send({ kind: 'failure', path, title, details: details.join('\n') });
 }
 

@@ -47,6 +47,8 @@ test('a soak runs only files with further cases, keeps no progress, and prints a
   const { status, output } = soak(root, '--seed', '13');
   expect(status).toBe(1);
   expect(output).toMatch(/Ran 2 of 2 files[^]*FAILED test\/unlucky.test.ts > draws\n[^]*\n1 passed, 1 failed\n/);
+  expect(output).toMatch(/ at .*unlucky.test.ts/);
+  expect(output).not.toContain('node_modules');
   expect(readdirSync(root)).toEqual(before);
 
   const repeated = soak(root, .../npm run soak -- (.*)/.exec(output)![1]!.split(' '));
@@ -99,4 +101,8 @@ test('the seed is the date by default, and only a soak without names has a defau
   const today = Temporal.PlainDate.from('2027-01-09');
   expect(readOptions([], today)).toMatchObject({ seed: 20270109, minutes: 30 });
   expect(readOptions(['swarm'], today)).toMatchObject({ minutes: null });
+});
+
+test("a value whose option npm has kept isn't taken for a file's name", () => {
+  expect(() => readOptions(['1'], Temporal.PlainDate.from('2027-01-31'))).toThrow('npm needs "--"');
 });
