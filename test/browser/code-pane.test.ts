@@ -208,4 +208,20 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.locator('.cm-failed').textContent()).toContain('indexOf');
     },
   );
+
+  test('an error goes away when its edit is undone', { tags: ['full'] }, async () => {
+    const page = await bench.open(FAILOVER, LAPTOP);
+    await openPanel(page, 'Code');
+    await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));
+    await line(page, 'if (fencing').click();
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(' = = 1');
+    await button(page, 'Replay with my changes').click();
+    const error = page.locator('.code-status[data-bad=true]');
+    await error.waitFor();
+
+    await line(page, 'if (fencing').click();
+    await page.keyboard.press('ControlOrMeta+Z');
+    await error.waitFor({ state: 'detached' });
+  });
 });

@@ -160,7 +160,12 @@ suite('browser', findChromium(), (chromium) => {
         .getByText(/must return true or false/)
         .waitFor();
 
-      await page.getByText(/^Line 3: .*must return true or false/).waitFor();
+      const refusal = page.getByText(/^Line 3: .*must return true or false/);
+      await refusal.waitFor();
+      await editor.locator('.cm-line', { hasText: 'return count' }).click();
+      await page.keyboard.insertText(' ');
+      await refusal.waitFor({ state: 'detached' });
+
       await page.reload();
       await retype('return count > 0;');
       await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor();

@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { DEFAULT_ADDRESS } from '../../web/store/route.ts';
+import { LOADING_TEXT } from '../../web/text/page.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { chooseScenario, delayRequests, openPanel, titled, workbench } from './workbench.ts';
@@ -93,5 +94,25 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForTimeout(200);
     await page.keyboard.type('er');
     expect(await search.inputValue()).toBe('leader');
+  });
+
+  test('a popover and a folded section open while a run plays, even if React is never idle', async () => {
+    const page = await bench.browser.newPage();
+    await page.goto(bench.address + DEFAULT_ADDRESS);
+    await page.getByRole('button', { name: /^s3 Leader/ }).waitFor();
+    await openPanel(page, 'Inspect');
+    const section = page.locator('.ui-disclosure').first();
+    await section.waitFor();
+    const release = await delayRequests(page, '**/assets/*.js');
+    await section.locator('summary').click();
+    await section.getByText(LOADING_TEXT).waitFor();
+
+    // React's scheduler gets its turns through a MessageChannel.
+    await page.evaluate(() => void (MessagePort.prototype.postMessage = () => undefined));
+    release();
+    await section.getByText(LOADING_TEXT).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('radiogroup', { name: 'Voters' }).waitFor();
+    await page.close();
   });
 });

@@ -19,6 +19,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('button', { name: /^Watch/ }).count()).toBe(0);
     await page.getByRole('button', { name: 'Check' }).dblclick();
     await page.getByRole('heading', { name: /The best vote doesn’t always win/ }).waitFor();
+    expect(await page.locator('.practice').textContent()).not.toContain("'");
     expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('button', { name: `Watch ${best}` }).click();

@@ -164,5 +164,11 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, '5s');
     const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
     expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
+
+    // Queued requests pass behind its words.
+    const backgrounds = await timer
+      .locator('> :is(span, b)')
+      .evaluateAll((words) => words.map((each) => getComputedStyle(each).backgroundColor));
+    expect(backgrounds).toEqual([expect.not.stringContaining('rgba'), expect.not.stringContaining('rgba')]);
   });
 });

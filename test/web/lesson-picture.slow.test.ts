@@ -164,3 +164,8 @@ test.for(CLIENT_PITFALLS)('no step of the pitfall %s has more replies than its p
   const bubbles = pictures.flatMap((each) => (each.beat.figure === 'clients' ? each.bubbles : []));
   expect(bubbles.flatMap((own) => fitReplies(own, { width: 200, height: Infinity }, true).earlier)).toEqual([]);
 });
+
+test('a challenge opens without the replies from before it', () => {
+  const challenges = playLesson('09-a-flag-that-flies-once').filter(({ before }) => before.beat.isGoal);
+  expect(challenges.map(({ before }) => before.replies)).toEqual([[]]);
+});

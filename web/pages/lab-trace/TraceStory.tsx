@@ -3,11 +3,11 @@ import { useRef, type ReactElement } from 'react';
 import type { StoryRow, Verdict } from '../../../src/lab/trace/story/rows.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { moveFocusByArrows } from '../../browser/arrow-keys.ts';
-import { Disclosure } from '../../browser/ui/Disclosure.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import '../../panes/story/story.css';
 import { usePresentInView } from '../../panes/story/use-present-in-view.ts';
+import { Disclosure } from '../../run/Disclosure.tsx';
 import { timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, showLevel, traceViewerStore } from '../../run/lab-trace/store.ts';
 import {

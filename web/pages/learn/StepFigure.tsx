@@ -2,11 +2,12 @@
  * The stage of a step that's about a handshake, a history, logs, a snapshot, or sites: one pane or figure, and the
  * clients that it points at.
  */
-import { lazy, Suspense, type ComponentProps, type ReactElement } from 'react';
+import { lazy, type ComponentProps, type ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import type { BeatInfo } from '../../protocol/protocol.ts';
 import { ClientRow } from '../../robots/ClientRow.tsx';
 import { SnapshotFigure } from '../../robots/SnapshotFigure.tsx';
+import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { mainPaneOf } from '../../store/current-step.ts';
 import { DIAGRAM_TEXT } from '../../text/lesson-stage.ts';
 import { HandshakeFigure } from './handshake/HandshakeFigure.tsx';
@@ -34,7 +35,7 @@ export function StepFigure({ beat, viewModel: { servers, clients }, Pane, answer
       {beat.figure === 'handshake' && (
         <HandshakeFigure servers={servers} answers={answers} focus={row.focus} buttonOf={row.buttonOf} />
       )}
-      <Suspense fallback={null}>{beat.figure === 'history' && <StepHistoryFigure />}</Suspense>
+      <LiveSuspense fallback={null}>{beat.figure === 'history' && <StepHistoryFigure />}</LiveSuspense>
       {beat.figure === 'snapshot' && server !== undefined && <SnapshotFigure server={server} />}
       {pane !== null && (
         <div className="pane-body">

@@ -1,8 +1,8 @@
 /** The inspector: shows whatever is selected in any pane, or else the step or event at the cursor. */
 import { lazy, useState, type ReactElement } from 'react';
 import type { Selection } from '../../../src/view/inspector/selection.ts';
-import { Disclosure } from '../../browser/ui/Disclosure.tsx';
 import { Loading } from '../../browser/ui/Loading.tsx';
+import { Disclosure } from '../../run/Disclosure.tsx';
 import { setSelection } from '../../run/select.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';

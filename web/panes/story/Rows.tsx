@@ -7,7 +7,7 @@ import type { Step } from '../../../src/view/live/steps.ts';
 import type { StoryRow } from '../../../src/view/live/story-rows.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
-import { Disclosure } from '../../browser/ui/Disclosure.tsx';
+import { Disclosure } from '../../run/Disclosure.tsx';
 import { LiveSuspense } from '../../run/LiveSuspense.tsx';
 import { goTo } from '../../run/controller.ts';
 import { goToStep } from '../../run/next-step.ts';

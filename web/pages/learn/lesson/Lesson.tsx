@@ -1,8 +1,9 @@
 /** The text of a lesson's step, its question or challenge, and the buttons to go back and forward. */
-import { Suspense, useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
 import { lessonNumber } from '../../../../src/lab/course.ts';
 import { isPitfall } from '../../../../src/scenario/pitfall.ts';
 import type { RunInfo } from '../../../protocol/protocol.ts';
+import { LiveSuspense } from '../../../run/LiveSuspense.tsx';
 import { SOLVED_BY_READER, beginBeat, endBeat } from '../../../run/beat.ts';
 import { nextBeat, previousBeat, returnToBeat, showSolution, pressInBeat } from '../../../run/lesson.ts';
 import { enqueue, type Operation } from '../../../run/queue.ts';
@@ -126,7 +127,7 @@ function LessonHead({ progress, run, id, share }: HeadProps): ReactElement {
       </div>
       {isSharing && (
         <div className="lesson-share">
-          <Suspense fallback={null}>{share}</Suspense>
+          <LiveSuspense fallback={null}>{share}</LiveSuspense>
         </div>
       )}
     </>

@@ -1,7 +1,8 @@
 /** How a step ended: whether the answer was right and why, or who solved the challenge. */
-import { lazy, Suspense, useEffect, useRef, type ReactElement } from 'react';
+import { lazy, useEffect, useRef, type ReactElement } from 'react';
 import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
 import type { Loss } from '../../../../src/simulation/lesson/step-history.ts';
+import { LiveSuspense } from '../../../run/LiveSuspense.tsx';
 import { SOLVED_BY_READER } from '../../../run/beat.ts';
 import { showContinuation, undoTo } from '../../../run/challenge.ts';
 import { isChallengeLost, boundNames } from '../../../store/current-step.ts';
@@ -47,9 +48,9 @@ export function StepOutcome({ progress, beat, isLast }: LessonStepProps & { read
       )}
       {beat.pitfall !== null && isDone && !isLast && <PitfallNote id={beat.pitfall} />}
       {beat.experiment !== null && isDone && (
-        <Suspense fallback={null}>
+        <LiveSuspense fallback={null}>
           <StepExperiment key={progress.beat} {...beat.experiment} />
-        </Suspense>
+        </LiveSuspense>
       )}
     </div>
   );

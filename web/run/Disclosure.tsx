@@ -1,6 +1,7 @@
 /** A folded section whose content is loaded and kept up to date only while it's open. */
-import { Suspense, useState, type ReactElement, type ReactNode } from 'react';
-import { Loading } from './Loading.tsx';
+import { useState, type ReactElement, type ReactNode } from 'react';
+import { Loading } from '../browser/ui/Loading.tsx';
+import { LiveSuspense } from './LiveSuspense.tsx';
 
 interface Props {
   readonly title: string;
@@ -13,7 +14,7 @@ export function Disclosure({ title, startsOpen = false, children }: Props): Reac
   return (
     <details className="ui-disclosure" open={startsOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <Suspense fallback={<Loading />}>{children}</Suspense>}
+      {isOpen && <LiveSuspense fallback={<Loading />}>{children}</LiveSuspense>}
     </details>
   );
 }
