@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { EXPORT_TEXT } from '../../web/text/share.ts';
 import { suite, type Tool } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { workbench } from './workbench.ts';
+import { region, runCommand, workbench } from './workbench.ts';
 
 function findTools(): Tool<string> {
   return spawnSync('rsvg-convert', ['--version']).status === 0
@@ -90,5 +90,29 @@ suite('browser', findTools(), (chromium) => {
     await page.locator('.history-bar').first().waitFor();
     await share(page);
     await expectPlain(page, await save(page, 'History of the requests', 'SVG'), 'alice');
+  });
+
+  test('a picture of a full Logs pane has every row that’s on screen', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/live-group&seed=1&e=900', { viewport: { width: 1280, height: 800 } });
+    await page.locator('.znode-dot').first().waitFor();
+    await runCommand(page, '4s');
+    await region(page, 'Logs').getByText('set /bob 4').waitFor();
+    await page.getByRole('button', { name: 'Isolate the leader' }).click();
+    await runCommand(page, '15s');
+    const rows = region(page, 'Logs').getByText(/^(set|close) /);
+    await region(page, 'Logs').getByText('set /alice 15').waitFor();
+    const shown = await rows.evaluateAll((all) =>
+      all.flatMap((row) => {
+        const { x, y, height } = row.getBoundingClientRect();
+        return document.elementFromPoint(x + 1, y + height / 2)?.textContent.includes(row.textContent) === true
+          ? row.textContent
+          : [];
+      }),
+    );
+
+    await share(page);
+    const svg = String(await save(page, 'Logs', 'SVG'));
+    expect(shown.length).toBeGreaterThan(3);
+    expect(shown.filter((row) => !svg.includes(`>${row}<`))).toEqual([]);
   });
 });
