@@ -58,6 +58,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor();
     await page.getByText(/Not tried: .*zablab hunt FILE --sweep --strategy lasting.*combined faults/).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
+
+    // A Stop that comes too late changes nothing.
+    await page.getByRole('button', { name: 'Stop', exact: true }).click({ force: true });
+    expect(await page.getByRole('heading', { name: /^The sweep broke/ }).count()).toBe(1);
     await page
       .getByRole('heading', { name: /^Connection error at line \d+: .*\/j/ })
       .first()

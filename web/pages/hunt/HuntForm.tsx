@@ -1,14 +1,5 @@
 /** Settings of a hunt, for the chosen target. */
-import {
-  lazy,
-  Suspense,
-  useCallback,
-  useEffect,
-  useState,
-  type MouseEvent,
-  type ReactElement,
-  type SubmitEvent,
-} from 'react';
+import { lazy, Suspense, useCallback, useEffect, useState, type ReactElement, type SubmitEvent } from 'react';
 import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { PROPERTY_IDS } from '../../../src/properties/catalog.ts';
 import { invariantLabel } from '../../../src/properties/names.ts';
@@ -36,11 +27,6 @@ import { stopHunt, submitHuntForm } from './submit-hunt.ts';
 
 const ChangeFields = lazy(async () => ({ default: (await import('./ChangeFields.tsx')).ChangeFields }));
 
-/** After the first click, the button may mean the opposite. */
-function ignoreSecondClick(event: MouseEvent): void {
-  if (event.detail > 1) event.preventDefault();
-}
-
 export function HuntForm(): ReactElement {
   const values = huntFormStore.use();
   const { target, mutations } = values;
@@ -50,8 +36,7 @@ export function HuntForm(): ReactElement {
   const { problem, start } = useStart();
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (isRunning) stopHunt();
-    else start();
+    if (!isRunning) start();
   };
 
   useEffect(() => {
@@ -78,9 +63,15 @@ export function HuntForm(): ReactElement {
           {target === 'scenario' && run !== null && <ScenarioFields run={run} />}
         </fieldset>
       )}
-      <button type="submit" className="btn primary big" onClick={ignoreSecondClick}>
-        {isRunning ? HUNT_TEXT.stop : isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
-      </button>
+      {/* With one button for both, a Stop that comes just too late would discard the results. */}
+      <div className="hunt-buttons">
+        <button type="submit" className="btn primary big" aria-disabled={isRunning}>
+          {isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
+        </button>
+        <button type="button" className="btn big" aria-disabled={!isRunning} onClick={isRunning ? stopHunt : undefined}>
+          {HUNT_TEXT.stop}
+        </button>
+      </div>
       {problem !== '' && (
         <p className="error" role="alert">
           {problem}
