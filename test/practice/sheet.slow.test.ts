@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { strFromU8, unzipSync } from 'fflate';
@@ -211,6 +211,17 @@ test('a sheet replaces only an unedited one with the same secret and problems', 
     expect(await again('winners')).toMatchObject({ code: 2, err: expect.stringContaining(`${name} has been edited`) });
     writeFileSync(join(out, name), original);
   }
+});
+
+test('a kept sheet still gives its secret, and is still protected', async () => {
+  const out = newFolder();
+  cpSync('test/kept/sheet-1', out, { recursive: true });
+  const again = (...argv: string[]) => zablab(['lab', 'sheet', '--seeds', '1..1', '--out', out, ...argv]);
+
+  expect((await again('winners')).err).toContain('has other problems (reads)');
+  expect((await again('reads', '--secret', 'summer')).err).toContain('has another secret');
+  expect((await again('reads')).code).toBe(0);
+  expect(readFileSync(join(out, 'key.html'), 'utf8')).toContain('"secret":"winter"');
 });
 
 test('nothing is written beside a foreign file', async () => {
