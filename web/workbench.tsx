@@ -17,6 +17,7 @@ import { refreshFrame } from './run/controller.ts';
 import { restoreLanes } from './run/lanes.ts';
 import { restartWorker } from './run/open-run.ts';
 import { saveRunWhenLeaving } from './store/saved-run.ts';
+import { followChoices } from './panes/editor/follow-choices.ts';
 import { restoreWork } from './run/own-work.ts';
 import { notify } from './run/notify.ts';
 import { isPaneVisible } from './store/visible-panes.ts';
@@ -73,6 +74,7 @@ export async function openWorkbench(place: HTMLElement): Promise<void> {
   saveRunWhenLeaving();
   if (EMBEDDED === null) loadDefaultScenario();
   await restoreWork();
+  followChoices();
   createRoot(place).render(
     <StrictMode>
       <ErrorBoundary>

@@ -5,8 +5,10 @@ import { withClientName } from '../zookeeper/client/workload.ts';
 import { isDemonstration } from './demonstration.ts';
 import { parseDraft } from './yaml-text.ts';
 
-/** Keys that describe or predict the run with the old size. */
-const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'mark', 'clicks'];
+/** Keys that depend on the events of the run with the old size. */
+const SIZE_DEPENDENT_KEYS = ['watch', 'beats', 'mark', 'clicks'];
+/** Keys that describe the run. A user's own scenario keeps them, because the user wrote them. */
+const PROSE_KEYS = ['about', 'ask', 'answer'];
 /**
  * Keys that a user's own scenario keeps, because its verdict depends on them. A built-in scenario's are written for its
  * one run.
@@ -38,7 +40,7 @@ export function resizeEnsemble(
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
     if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
     for (const key of SIZE_DEPENDENT_KEYS) document.delete(key);
-    if (!isOwn) for (const key of VERDICT_KEYS) document.delete(key);
+    if (!isOwn) for (const key of [...PROSE_KEYS, ...VERDICT_KEYS]) document.delete(key);
     if (!isMap(document.get('ensemble'))) document.set('ensemble', document.createNode({}));
     document.setIn(['ensemble', 'servers'], String(voters));
     if (observers > 0) document.setIn(['ensemble', 'observers'], String(observers));
@@ -48,7 +50,9 @@ export function resizeEnsemble(
     const names = Array.from({ length: voters + observers }, (_, i) => `s${i + 1}`);
     const lists = serverLists(document, oldNames);
     for (const { path } of lists) document.deleteIn(path);
-    const words = new Set(JSON.stringify(document.toJS()).split(/[^\w-]+/));
+    const settings = document.clone();
+    for (const key of PROSE_KEYS) settings.delete(key);
+    const words = new Set(JSON.stringify(settings.toJS()).split(/[^\w-]+/));
     for (const { path, listed } of lists) {
       const kept = names.filter((name) => listed.includes(name) || !oldNames.includes(name));
       if (kept.length > 0) document.setIn(path, document.createNode(kept, { flow: true }));

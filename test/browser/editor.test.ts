@@ -393,6 +393,24 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).getByText('mutations: []').waitFor({ state: 'detached' });
   });
 
+  test('Undo takes back an edit, and then the fix that was chosen before it', { tags: ['full'] }, async () => {
+    const page = await openAt(300, 'bugs/zookeeper-4643');
+    await openScript(page);
+    await page.getByRole('radio', { name: 'With the fix' }).click();
+    await editor(page).getByText('mutations: []').waitFor();
+    await editor(page).press('Control+Home');
+    await page.keyboard.insertText('# mine\n');
+    await editor(page).press('Control+Enter');
+    await page.getByText(/^Ran /).waitFor();
+
+    await editor(page).press('Control+z');
+    await editor(page).getByText('# mine').waitFor({ state: 'detached' });
+    expect(await shown(page)).toContain('mutations: []');
+    await editor(page).press('Control+z');
+    await editor(page).getByText('mutations: []').waitFor({ state: 'detached' });
+    await page.getByRole('radio', { name: 'With the bug', checked: true }).waitFor();
+  });
+
   test('Tab indents, and Escape before it leaves the editor', { tags: ['full'] }, async () => {
     const page = await openAt(100);
     await openScript(page);

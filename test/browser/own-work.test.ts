@@ -61,6 +61,46 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   };
 
+  const storedTexts = (page: Page): Promise<string[]> =>
+    page.evaluate(() =>
+      Object.keys(localStorage)
+        .filter((key) => key.startsWith('zablab-work-'))
+        .map((key): string => JSON.parse(localStorage[key]).text),
+    );
+
+  test('a size or a seed goes into the stored entry, with or without the editor, and can be undone', async () => {
+    const page = await site.open(STEPS);
+    const expectStored = (pattern: RegExp) =>
+      expect.poll(() => storedTexts(page)).toEqual([expect.stringMatching(pattern)]);
+
+    await button(page, 'Edit scenario').click();
+    await editor(page).press('ControlOrMeta+A');
+    await page.keyboard.press('Delete');
+    await page.keyboard.insertText('name: Mine\nabout: Watch s3.\nscript:\n  - until: all serving\n');
+    await editor(page).press('ControlOrMeta+Enter');
+    await titled(page, 'Mine').waitFor();
+
+    await prepend(page, editor, '# not run');
+    await runCommand(page, '5 servers');
+    await expectStored(/# not run[^]*Watch s3[^]*servers: 5/);
+    await editor(page).press('ControlOrMeta+z');
+    await button(page, '3 servers').waitFor();
+    await expectStored(/# not run(?![^]*servers: 5)/);
+
+    await button(page, 'Edit scenario').click();
+    await editor(page).waitFor({ state: 'detached' });
+    await button(page, 'Seed 1').click();
+    await page.getByRole('textbox', { name: 'Seed' }).fill('7');
+    await page.keyboard.press('Enter');
+    await expectStored(/seed: 7/);
+    await button(page, 'Seed 7').press('ControlOrMeta+z');
+    await expectStored(/^(?![^]*seed: 7)/);
+    await button(page, 'Seed 1').press('ControlOrMeta+Shift+z');
+    await expectStored(/seed: 7/);
+    await runCommand(page, '5 servers');
+    await expectStored(/^(?=[^]*seed: 7)[^]*servers: 5/);
+  });
+
   /** Opens the page in a tab that already has these values. */
   const openWith = async (
     storage: 'localStorage' | 'sessionStorage',

@@ -34,6 +34,13 @@ test("a user's own scenario keeps its expectations, so one that's false still fa
   expect(expectations.filter(({ ok }) => !ok).map(({ text }) => text)).toEqual(['/a = 2 on leader']);
 });
 
+test("a user's own scenario keeps its description, even if that names a missing server", () => {
+  const own = 'about: Watch s3.\nscript: [until: all serving]\n';
+  const resize = (isOwn: boolean) => resizeEnsemble(own, ['s1', 's2', 's3'], 1, 0, { isOwn });
+  expect(resize(true)).toEqual({ text: expect.stringContaining('Watch s3.'), isReplaced: false });
+  expect(resize(false).text).not.toContain('Watch s3.');
+});
+
 test("a user's own scenario keeps the schedule that it needs to pass", () => {
   const own = `${THREE.replace('s3 is LEADING', 's1 is down')}schedule: [kill: s1]\n`;
   const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true }).text;

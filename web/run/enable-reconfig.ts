@@ -11,11 +11,14 @@ import { notify } from './notify.ts';
 import { RECONFIG_ENABLED_NOTICE } from '../text/notices.ts';
 import { resume } from './play.ts';
 import type { Turn } from './queue.ts';
+import { recordRevision } from './revisions.ts';
 
 /** Continues at the same virtual time. The new run has other events, so the event number can't be used. */
 export async function rerunWithReconfig(turn: Turn): Promise<void> {
   const { scenario, run, clicks, cursor } = getState();
   const text = enableReconfig(scenario.text) ?? scenario.text;
+  recordRevision({ before: scenario.text, after: text, repeat: enableReconfig });
+
   const again = {
     ...scenario,
     id: null,

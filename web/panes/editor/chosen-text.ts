@@ -9,8 +9,18 @@ import { topLevelKeys } from '../../../src/scenario/header.ts';
 import { isRecordingFile } from '../../../src/scenario/recording-format.ts';
 import { readPlainOrNull } from '../../../src/scenario/yaml-text.ts';
 import type { EditedRun } from '../../protocol/assist.ts';
+import { findRevision } from '../../run/revisions.ts';
 import type { State } from '../../store/state.ts';
 import { getState } from '../../store/store.ts';
+
+export interface ChosenText {
+  readonly text: string;
+  /** The scenario with the run's choices. */
+  readonly chosen: string;
+}
+
+/** A control adds these keys, so it may also remove them. */
+const CONTROLLED_KEYS = ['ensemble', 'stagger'];
 
 /** The runs that this tab's texts were written from. Undo can bring any of those texts back. */
 const sources = new Map<string, EditedRun>();
@@ -36,6 +46,24 @@ export function carryChoices(edited: string, before: string, after: string): str
     if (bare === before) return after;
     return readPlainOrNull(bare) === null ? bare : repeatChoices(bare, before, after);
   });
+}
+
+/**
+ * Carries a control's rewrite of the open scenario into its text, which may have edits that weren't run. Returns null
+ * if there was no such rewrite, or if it would lose something that the user wrote.
+ */
+export function carryRevision(edited: string, before: ChosenText, after: ChosenText): string | null {
+  const revision = findRevision(before.text, after.text);
+  if (revision === null) return null;
+
+  const bare = replaceClicksSection(edited, []);
+  if (readPlainOrNull(bare) === null) return null;
+
+  const revised = bare === before.chosen ? after.chosen : revision.repeat(bare);
+  if (revised === null) return null;
+
+  const kept = [...topLevelKeys(revised), ...CONTROLLED_KEYS];
+  return topLevelKeys(bare).every((key) => kept.includes(key)) ? editAroundClicks(edited, () => revised) : null;
 }
 
 /** Returns the run that a text describes. The open run's seed applies to it, unless an edit has changed `seed`. */

@@ -21,7 +21,7 @@ import { EDITOR_TEXT, lineResultText } from '../../text/editor.ts';
 import { annotationExtension, checkAgain, markChangedLine } from './annotations.ts';
 import { errorOffset } from './error-box.ts';
 import { checkScenarioText } from './worker-requests.ts';
-import { carryChoices, writeChosenText } from './chosen-text.ts';
+import { carryChoices, carryRevision, writeChosenText, type ChosenText } from './chosen-text.ts';
 import { COMPLETION_EXTENSION } from './completion.ts';
 import { baseExtensions, replaceEditorState } from './editor-base.ts';
 import { downloadScenario } from './download.ts';
@@ -43,10 +43,7 @@ interface Draft {
 }
 
 /** The open run, as far as the text already contains it. */
-interface KnownRun {
-  readonly text: string;
-  /** The scenario with the run's choices. */
-  readonly chosen: string;
+interface KnownRun extends ChosenText {
   readonly clicks: readonly ManualAction[];
   /** The key of its saved draft. */
   readonly key: string;
@@ -199,7 +196,10 @@ export function syncDraftWithRun({
   if (phase === 'opening' || openingRuns > 0) return;
   const key = saved.scenarioKey(scenario);
   const chosen = writeChosenText({ scenario, run });
-  if (known?.text !== scenario.text || knownChoices !== saved.countDraftChoices()) {
+  const isSameDraft = knownChoices === saved.countDraftChoices();
+  if (known !== null && isSameDraft) followRevision(known, { text: scenario.text, chosen, clicks, key });
+
+  if (known?.text !== scenario.text || !isSameDraft) {
     known = { text: scenario.text, chosen, clicks, key };
     knownChoices = saved.countDraftChoices();
     loadScenario(known);
@@ -221,10 +221,28 @@ export function syncDraftWithRun({
   void jumpToError();
 }
 
+/** If a control has rewritten the scenario, makes that one undo step in the text, whose stored entry follows. */
+function followRevision(before: KnownRun, after: KnownRun): void {
+  if (before.text === after.text || isRejected || saved.readDraft(after.key) !== null) return;
+
+  const revised = carryRevision(draft.get().text, before, after);
+  if (revised === null) return;
+
+  change(haveSameClicks(before, after) ? revised : replaceClicksSection(revised, after.clicks));
+  known = after;
+  draft.set({ said: '', ran: replaceClicksSection(after.chosen, after.clicks) });
+  saved.moveDraft(before.key, after.key, { isEdited: draft.get().text !== draft.get().ran });
+  keepEdit(true);
+}
+
+function haveSameClicks(one: KnownRun, other: KnownRun): boolean {
+  return JSON.stringify(one.clicks) === JSON.stringify(other.clicks);
+}
+
 /** Writes the shown branch's choices and actions into the text, as one undo step. */
 function followBranch(before: KnownRun, after: KnownRun): void {
   const hasOtherChoices = before.chosen !== after.chosen;
-  const hasOtherClicks = JSON.stringify(before.clicks) !== JSON.stringify(after.clicks);
+  const hasOtherClicks = !haveSameClicks(before, after);
   if (!hasOtherChoices && !hasOtherClicks) return;
 
   const { text } = draft.get();

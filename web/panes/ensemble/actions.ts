@@ -6,6 +6,7 @@ import { loadOtherRun } from '../../run/load-run.ts';
 import { actOrNotify, enqueueActions } from '../../run/perform-action.ts';
 import { resume } from '../../run/play.ts';
 import { enqueue, type Turn } from '../../run/queue.ts';
+import { recordRevision } from '../../run/revisions.ts';
 import { setSelection } from '../../run/select.ts';
 import { pause, halt, move, send } from '../../run/controller.ts';
 import { showPopup, showPrompt } from '../../run/navigate.ts';
@@ -84,7 +85,10 @@ export function addClient(): Promise<void> {
     if (getState().live.clients.every(isOnStage)) {
       const { addSpareClients } = await import('../../../src/scenario/resize.ts');
       const { scenario, run } = getState();
-      const text = addSpareClients(scenario.text, run?.nodes.map(({ name }) => name) ?? []);
+      const repeat = (text: string): string => addSpareClients(text, run?.nodes.map(({ name }) => name) ?? []);
+      const text = repeat(scenario.text);
+      recordRevision({ before: scenario.text, after: text, repeat });
+
       const options = { ...scenario, id: null, text, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
       if (!(await loadOtherRun(turn, options))) return;
     }
@@ -222,10 +226,14 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const names = stage.servers.map(({ name }) => name);
   const isStaggered = voters + observers > RING_SERVERS_MAX;
   const mayBeOwn = scenario.id === null;
-  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, {
-    isStaggered,
-    isOwn: mayBeOwn,
-  });
+  const resize = (text: string) => resizeEnsemble(text, names, voters, observers, { isStaggered, isOwn: mayBeOwn });
+  const repeat = (edited: string): string | null => {
+    const resized = resize(edited);
+    return resized.isReplaced ? null : resized.text;
+  };
+
+  const { text, isReplaced } = resize(scenario.text);
+  if (!isReplaced) recordRevision({ before: scenario.text, after: text, repeat });
 
   const options = {
     id: null,
