@@ -369,3 +369,23 @@ test.for([
   expect(steps.map(({ title }) => title)).toContain(told);
   expect(steps.find(({ title }) => title.includes('create /job'))?.text).toMatch(/app only gets this result at [34]\./);
 });
+
+test('the steps show the write that a failed read reflects, and whose znode it removed, before harmless rounds', () => {
+  const steps = stepsOf(
+    `
+    export async function holder(zk) {
+      await zk.sleep(2000);
+      for (let round = 0; round < 6; round++) {
+        await zk.create('/lock-1', '', { ephemeral: true });
+        await zk.sleep(round < 5 ? 10 : 6000);
+        zk.assert((await zk.exists('/lock-1')) !== null, 'lock-1 is gone');
+        await zk.delete('/lock-1');
+      }
+    }
+    export async function thief(zk) { await zk.sleep(6000); await zk.delete('/lock-1'); }`,
+    { script: [{ wait: '12s' }] },
+  );
+  const titles = steps.map(({ title }) => title);
+  const theft = titles.findIndex((title) => title.startsWith('thief: delete'));
+  expect(titles[theft - 1]).toMatch(/^holder: create/);
+});

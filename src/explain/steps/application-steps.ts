@@ -15,7 +15,7 @@ import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US,
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
-import { dataSteps, traceCheck } from './data-steps.ts';
+import { dataSteps, reflectedSteps, traceCheck } from './data-steps.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { findExpiredZnodes } from './expiries.ts';
 import type { ViolationMark } from './explanation.ts';
@@ -66,6 +66,7 @@ export function explainApplication(
   const candidates = [
     ...(lead === null ? followCheck(evidence, findings) : followLead(evidence, findings, lead)),
     ...followResets(evidence, findings),
+    ...reflectedSteps(evidence, check),
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];

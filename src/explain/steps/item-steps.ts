@@ -1,6 +1,7 @@
 /** The steps that follow the harmed item, and the marks on its znodes. */
 
 import { truncateText } from '../../base/text.ts';
+import type { TreeChange } from '../../ensemble/txn-view.ts';
 import { methodName } from '../../text/narration/client-calls.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -66,8 +67,11 @@ function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCa
   if (missed !== undefined) return withSentences(step, staleSentence(missed));
 
   const name = truncateText(item.name);
-  const isSecond = item.effects.filter((each) => siteOf(each) === siteOf(call))[1] === call;
-  if (isSecond) return withSentences(step, `That's the second time for ${name}.`);
+  // A call that the network held back takes effect after those that overtook it.
+  const alike = item.effects.filter((each) => siteOf(each) === siteOf(call));
+  const [, second] = alike.toSorted((a, b) => (writeOf(a)?.zxid ?? 0) - (writeOf(b)?.zxid ?? 0));
+  if (second === call && !isOwnRound(item.effects, call))
+    return withSentences(step, `That's the second time for ${name}.`);
   return item.implied.has(call) && isAction(call)
     ? withSentences(step, `It follows ${evidence.names.node(call.node)}'s calls about ${name}.`)
     : step;
@@ -83,9 +87,18 @@ function lastTouchSentences(
   const isLast = calls.findLast(({ node }) => node === call.node) === call;
   if (!check.isLate || !isLast || call.node === check.node) return [];
 
+  // A znode that's created later only has the same name.
+  const isNamesake = ({ kind, path }: TreeChange): boolean =>
+    kind === 'create' && aliases.some((alias) => path.endsWith(`/${alias}`));
+  const changes = traceData(evidence).writes.filter(({ proposal }) => proposal.event > (call.end ?? call.sent).event);
   const sightings = callsAfter(evidence, call).filter((each) => {
-    const result = each.kind === 'request' ? each.reply?.note.result : null;
-    return result && 'children' in result && result.children.some((child) => aliases.includes(child));
+    if (each.kind !== 'request' || each.reply === undefined) return false;
+
+    const { result, zxid } = each.reply.note;
+    const isReborn = changes.some(
+      (write) => write.zxid <= zxid && affects({ changes: write.changes.filter(isNamesake) }, each.operation),
+    );
+    return !isReborn && result && 'children' in result && result.children.some((child) => aliases.includes(child));
   });
   if (sightings.length < 2) return [];
   return [
@@ -93,7 +106,28 @@ function lastTouchSentences(
   ];
 }
 
+/** Whether the call only creates or deletes an ephemeral znode that its own session both created and deleted. */
+function isOwnRound(effects: readonly ProgramCall[], call: ProgramCall): boolean {
+  const write = writeOf(call);
+  const [change, other] = write?.changes ?? [];
+  if (write === undefined || change === undefined || other !== undefined) return false;
+
+  const writes = effects
+    .flatMap((each) => writeOf(each) ?? [])
+    .filter(({ changes }) => changes.some(({ path }) => path === change.path))
+    .sort((a, b) => a.zxid - b.zxid);
+  const start = writes.indexOf(write) - (change.kind === 'delete' ? 1 : 0);
+  const [creation, deletion] = [writes[start], writes[start + 1]];
+  return (
+    creation?.changes.every(isEphemeralCreation) === true &&
+    deletion?.changes.every(({ kind }) => kind === 'delete') === true &&
+    creation.proposal.note.txn.session === deletion.proposal.note.txn.session
+  );
+}
+
 function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall): number {
+  if (isOwnRound(effects, call) && !hits.some((hit) => hit.call === call)) return STEP_WEIGHTS.related;
+
   // Twice is enough to show a repeat, but every update counts toward a total.
   const isSurplus = !isUpdate(call) && effects.filter((each) => siteOf(each) === siteOf(call)).indexOf(call) > 1;
   if (effects.includes(call)) return STEP_WEIGHTS.direct + (isSurplus ? 1 : 6);
