@@ -70,8 +70,9 @@ function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCa
   // A call that the network held back takes effect after those that overtook it.
   const alike = item.effects.filter((each) => siteOf(each) === siteOf(call));
   const [, second] = alike.toSorted((a, b) => (writeOf(a)?.zxid ?? 0) - (writeOf(b)?.zxid ?? 0));
-  if (second === call && !isOwnRound(item.effects, call))
+  if (second === call && !isOwnRound(item.effects, call)) {
     return withSentences(step, `That's the second time for ${name}.`);
+  }
   return item.implied.has(call) && isAction(call)
     ? withSentences(step, `It follows ${evidence.names.node(call.node)}'s calls about ${name}.`)
     : step;

@@ -87,6 +87,7 @@ export function cutsAmong({ evidence }: Recorded, among: readonly number[]): Pro
   return toProof(cuts.map(({ event }) => event));
 }
 
+/** Events are numbered from 1. */
 function toProof(faults: readonly number[]): Proof {
-  return faults as Proof;
+  return faults.filter((event): event is ProvenFault => event > 0);
 }
