@@ -21,6 +21,7 @@ const FILE_ONLY_KEYS: readonly string[] = [
   'vary',
   'seeds',
   'show',
+  'outages',
   'explore',
   'program',
   'options',

@@ -5,11 +5,12 @@
 
 import { closestMatch } from '../base/text.ts';
 import { inputErrorAt } from './error-with-fix.ts';
+import { formatFlowYaml } from './format.ts';
 import { InputError, describeFoundValue } from './input-error.ts';
 import { isProgramPath } from './programs/embed.ts';
 import { commaListSchema } from './scalars.ts';
 import { withImpliedTiming } from './timing.ts';
-import { isRecord, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
+import { isRecord, readPlainOrNull, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 
 export interface Variable {
   readonly name: string;
@@ -156,13 +157,18 @@ function readVariables(yaml: ParsedYaml): Variable[] {
     }
 
     const values = new Set<string>();
-    list.forEach((value, i) => values.add(checkValue(yaml, [...path, i], joinNames(value), values)));
+    list.forEach((value, i) => values.add(checkValue(yaml, [...path, i], asText(value), values)));
     return { name, values: [...values] };
   });
 }
 
-/** A list of names, links, or zxids means the same as its entries with commas between them. A list of commands doesn't. */
-function joinNames(value: unknown): unknown {
+/**
+ * A mapping is a script line, which is kept as YAML on one line. A list of names, links, or zxids means the same as its
+ * entries with commas between them. A list of commands doesn't.
+ */
+function asText(value: unknown): unknown {
+  if (isRecord(value)) return formatFlowYaml(value);
+
   const isName = (each: unknown): boolean =>
     typeof each === 'string' && /^(?:[\w/*-]+(?: *<?> *[\w/*-]+)?|\d+\.\d+)$/.test(each);
   return Array.isArray(value) && value.length > 0 && value.every(isName) ? value.join(', ') : value;
@@ -173,7 +179,7 @@ function checkValue(yaml: ParsedYaml, path: YamlPath, value: unknown, earlier: R
     new InputError(yaml.placeOf(path), `a value of "${path[1]}" ${problem}`);
   if (typeof value !== 'string') {
     throw fail(
-      `must be text, a number, or a list of names or links, but got ${describeFoundValue(value)}. Use one variable for each part`,
+      `must be text, a number, a script line, or a list of names or links, but got ${describeFoundValue(value)}. Use one variable for each part`,
     );
   }
 
@@ -200,7 +206,11 @@ function substitute(substitution: Substitution, value: unknown, from: YamlPath, 
   // Source code has its own uses for `$`.
   if (isProgramPath(from)) return value;
   if (Array.isArray(value)) return value.map((each, i) => substitute(substitution, each, [...from, i], [...to, i]));
-  if (!isRecord(value)) return substituteText(substitution, String(value), from, false);
+  if (!isRecord(value)) {
+    const text = substituteText(substitution, String(value), from, false);
+    const line = text !== value && isLinePath(from) ? readPlainOrNull(text) : null;
+    return isRecord(line) ? line : text;
+  }
 
   const entries = new Map<string, unknown>();
   for (const [writtenKey, each] of Object.entries(value)) {
@@ -218,6 +228,10 @@ function substitute(substitution: Substitution, value: unknown, from: YamlPath, 
   }
 
   return Object.fromEntries(entries);
+}
+
+function isLinePath(path: YamlPath): boolean {
+  return path[0] === 'script' && typeof path.at(-1) === 'number' && (path.length === 2 || path.at(-2) === 'do');
 }
 
 function substituteText(
@@ -238,6 +252,11 @@ function substituteText(
 
     if (path.length === 1 && path[0] === 'seed') {
       throw new InputError(place, `"seed" can't be a variable. Write \`seeds: 1..20\` instead`);
+    }
+
+    const isLine = [valueAt(written.plain, ['vary', name])].flat().some(isRecord);
+    if (isLine && !(isLinePath(path) && reference === text) && path[0] !== 'name' && path[0] !== 'about') {
+      throw new InputError(place, `"${name}" has script lines as values, so it must be a whole line: \`- $${name}\``);
     }
 
     uses.push({ name, path, isKey, isWhole: reference === text });

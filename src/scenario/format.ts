@@ -3,7 +3,7 @@
  * line.
  */
 
-import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
+import { Document, isCollection, isMap, isPair, isScalar, isSeq, stringify, visit } from 'yaml';
 import { escapeControlChars } from '../base/text.ts';
 import { SCRIPT_FILE } from '../programs/files.ts';
 
@@ -46,6 +46,11 @@ export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): st
     document.toString({ lineWidth: 140, flowCollectionPadding: true, doubleQuotedAsJSON: true }),
     '\n\t',
   );
+}
+
+/** Formats a value as YAML on one line. */
+export function formatFlowYaml(value: unknown): string {
+  return stringify(stringifyScalars(value), { schema: 'failsafe', collectionStyle: 'flow', lineWidth: 0 }).trim();
 }
 
 const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'clicks', 'expect', 'program'] as const;

@@ -27,8 +27,13 @@ export function defaultScenarioName(file: string): string {
 export function scenarioKind(text: string): 'experiment' | 'lesson' | 'run' {
   const keys = topLevelKeys(text);
   const has = (...wanted: readonly string[]): boolean => wanted.some((key) => keys.includes(key));
+  if (has('outages')) return 'experiment';
   if (has('vary', 'seeds') && !has('seed', 'clicks')) return 'experiment';
   return has('beats') ? 'lesson' : 'run';
+}
+
+export function isMapText(text: string): boolean {
+  return topLevelKeys(text).includes('outages');
 }
 
 /** The offset of a text's first key or brace, after any comments and document marker. */

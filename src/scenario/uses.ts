@@ -13,7 +13,7 @@ import { readScenarioYaml } from './variables.ts';
 import { valueAt } from './yaml-text.ts';
 
 /** `logs` is a problem about winners or entries, `requests` one about reads or a history, and `hunt` one from a script. */
-export type ScenarioUse = 'run' | 'experiment' | 'logs' | 'requests' | 'explore' | 'hunt' | 'library';
+export type ScenarioUse = 'run' | 'experiment' | 'map' | 'logs' | 'requests' | 'explore' | 'hunt' | 'library';
 
 export type ScenarioKey = keyof WrittenDocument;
 
@@ -36,6 +36,7 @@ interface VerbRule {
 const USE_NAMES: Readonly<Record<ScenarioUse, string>> = {
   run: 'a run',
   experiment: 'an experiment',
+  map: 'a map of outages',
   logs: 'a problem about logs',
   requests: 'a problem about requests',
   explore: 'an exploration',
@@ -55,11 +56,20 @@ const CORRECT_ZAB = refused('Its key is for a correct Zab, so remove it');
 const NO_FAULTS = refused('Its key assumes no further faults. To keep a server down, use "down" under "problem"');
 const NO_CLOCK = refused('No time passes in it, so remove the key, or use `zablab run`');
 const NO_RULES = refused('Put a condition about a znode under "expect", or use `zablab hunt`');
+const OWN_RUNS = refused('It starts, ends, and judges each run itself, so remove it');
 const USE_RUN = refused('Remove it, or use `zablab run`');
 
 function everywhere(treatment: Treatment): Row {
-  const [run, experiment, logs, requests] = [treatment, treatment, treatment, treatment];
-  return { run, experiment, logs, requests, explore: treatment, hunt: treatment, library: treatment };
+  return {
+    run: treatment,
+    experiment: treatment,
+    map: treatment,
+    logs: treatment,
+    requests: treatment,
+    explore: treatment,
+    hunt: treatment,
+    library: treatment,
+  };
 }
 
 const TEXT = everywhere(irrelevant('it only describes the scenario'));
@@ -69,7 +79,11 @@ const SETUP: Row = { ...everywhere(READ), logs: OWN_RUN_ONLY, requests: NOT_RUN 
 const BUGS: Row = { ...everywhere(READ), logs: CORRECT_ZAB, requests: CORRECT_ZAB };
 const PROGRAMS: Row = { ...everywhere(READ), logs: NOT_RUN, requests: NOT_RUN, explore: USE_RUN };
 /** Together, they say whether an earlier version's timing applies. */
-const SAVED_TIMING: Row = { ...TIMING, explore: irrelevant("it has a schedule's timing in every version") };
+const SAVED_TIMING: Row = {
+  ...TIMING,
+  map: OWN_RUNS,
+  explore: irrelevant("it has a schedule's timing in every version"),
+};
 
 const hasOneSetting = ({ variables }: ScenarioYaml): boolean => variables.every(({ values }) => values.length === 1);
 const hasOneSeed = ({ seeds }: ScenarioYaml): boolean => seeds?.first === seeds?.last;
@@ -86,7 +100,7 @@ export const KEY_USES: Readonly<Record<ScenarioKey, Row>> = {
   name: TEXT,
   about: TEXT,
   seed: TIMING,
-  vary: { ...everywhere(READ), explore: ONE_SETTING, hunt: ONE_SETTING, library: ONE_SETTING },
+  vary: { ...everywhere(READ), map: ONE_SETTING, explore: ONE_SETTING, hunt: ONE_SETTING, library: ONE_SETTING },
   seeds: { ...everywhere(READ), logs: SHEET_SEEDS, requests: SHEET_SEEDS, explore: ONE_SEED, library: ONE_SEED },
   show: { ...everywhere(NO_TABLE), run: READ, experiment: READ },
   preset: { ...BUGS, logs: FIXED_ONLY, requests: FIXED_ONLY },
@@ -100,7 +114,7 @@ export const KEY_USES: Readonly<Record<ScenarioKey, Row>> = {
   mode: TIMING,
   timing: TIMING,
   liveWithin: { ...SETUP, explore: NO_CLOCK },
-  until: { ...SETUP, explore: NO_CLOCK },
+  until: { ...SETUP, map: OWN_RUNS, explore: NO_CLOCK },
   mark: TEXT,
   traceHash: SAVED_TIMING,
   traceVersion: SAVED_TIMING,
@@ -111,12 +125,12 @@ export const KEY_USES: Readonly<Record<ScenarioKey, Row>> = {
   program: PROGRAMS,
   options: PROGRAMS,
   clients: { ...everywhere(READ), logs: OWN_RUN_ONLY },
-  start: SETUP,
+  start: { ...SETUP, map: OWN_RUNS },
   stagger: TIMING,
   script: { ...everywhere(READ), logs: OWN_RUN_ONLY },
-  schedule: { ...SETUP, logs: NO_FAULTS, explore: USE_RUN },
-  lagging: { ...SETUP, explore: USE_RUN },
-  clicks: { ...SETUP, logs: NO_FAULTS, explore: refused('Move them into "script"') },
+  schedule: { ...SETUP, map: OWN_RUNS, logs: NO_FAULTS, explore: USE_RUN },
+  lagging: { ...SETUP, map: OWN_RUNS, explore: USE_RUN },
+  clicks: { ...SETUP, map: OWN_RUNS, logs: NO_FAULTS, explore: refused('Move them into "script"') },
   beats: { ...everywhere(LESSON), run: READ },
   begin: GUIDE,
   ask: GUIDE,
@@ -131,10 +145,11 @@ export const KEY_USES: Readonly<Record<ScenarioKey, Row>> = {
     logs: READ,
     requests: READ,
   },
+  outages: { ...everywhere(USE_RUN), run: READ, map: READ },
   explore: { ...everywhere(irrelevant('it only sets the limits of `zablab explore`')), explore: READ },
-  always: { ...SETUP, explore: NO_RULES },
-  eventually: { ...SETUP, explore: NO_RULES },
-  expect: SETUP,
+  always: { ...SETUP, map: OWN_RUNS, explore: NO_RULES },
+  eventually: { ...SETUP, map: OWN_RUNS, explore: NO_RULES },
+  expect: { ...SETUP, map: refused('To fail on a change for the worse, use --baseline') },
 };
 
 const EVERY_VERB: VerbRule = { reads: () => true, advice: '' };
@@ -143,6 +158,10 @@ const EVERY_VERB: VerbRule = { reads: () => true, advice: '' };
 export const VERB_USES: Readonly<Record<ScenarioUse, VerbRule>> = {
   run: EVERY_VERB,
   experiment: EVERY_VERB,
+  map: {
+    reads: (verb) => verb !== 'chaos',
+    advice: 'It injects the faults itself, so list them under "outages"',
+  },
   logs: {
     reads: (verb) => ['start', 'wait', 'until', 'check', 'pick', 'say'].includes(verb),
     advice: NO_FAULTS.advice,

@@ -56,6 +56,25 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('didn’t meet “app has outage below 10s”').first().waitFor();
   });
 
+  test("the map's cells follow the keyboard, and a new layout fills in, saves, and opens its runs", async () => {
+    const page = await open('#what-if');
+    const details = page.getByRole('region', { name: 'The selected cell' });
+    await details.getByRole('rowheader', { name: 'Kill s3' }).waitFor();
+    await page.locator('.outage-grid [aria-pressed=true]').press('ArrowLeft');
+    await details.getByRole('heading', { name: 'east-west is cut and s2 loses power' }).waitFor();
+
+    await page.getByRole('button', { name: 'Remove west' }).click();
+    await page.getByLabel('Voters in east').fill('1');
+    await page.getByRole('button', { name: 'Draw the map' }).click();
+    await page.getByText(/6 pairs leave no connected majority/).waitFor();
+    expect(page.url()).toContain('#experiment=');
+    expect(await download(page, 'SVG')).toContain('2 voters in 2 sites');
+
+    await page.getByRole('button', { name: /^s1 loses power: / }).click();
+    await page.getByRole('button', { name: 'Open this run' }).click();
+    await titled(page, 's1 loses power, while s1 leads').waitFor();
+  });
+
   test("a question's page shows the stored results until a run has finished", { tags: ['full'] }, async () => {
     const page = await openWindow('#what-if');
     const release = await delayRequests(page, /\/job-worker-[^/]*\.js$/);

@@ -22,6 +22,7 @@ import { readMeasurements } from './measurements.ts';
 import { outagePlot, sequenceDiagram } from './pictures.ts';
 import { lineTypes, nameTypes, scenarioTypes, verbTypes } from './published-types.ts';
 import { readmeWithFigures } from './readme.ts';
+import { READY_MAP_FILE, readyMap } from './ready-map.ts';
 import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
 import { scenariosByRule } from './rule-scenarios.ts';
 import { rulesJson, rulesPage } from './rules.ts';
@@ -72,6 +73,7 @@ export const SLOW_FILES: Readonly<Record<string, Generator>> = {
   'src/search/effect/rule-scenarios.generated.json': json(scenariosByRule),
   [ZAB_BUGS_FILE]: json(bugsByCondition),
   ...Object.fromEntries(EXPERIMENT_NAMES.map((name) => [resultsPath(name), () => experimentResults(name)])),
+  [READY_MAP_FILE]: readyMap,
   'docs/images/outage.svg': marked(outagePlot),
   'docs/images/space-time.svg': marked(sequenceDiagram),
 };

@@ -3,6 +3,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { VERB_NAMES } from '../../src/actions/catalog.ts';
+import { listRuns } from '../../src/experiment/outages/cells.ts';
+import { parseOutageMap } from '../../src/experiment/outages/map.ts';
+import { measureOutage } from '../../src/experiment/outages/measure.ts';
+import { writeRunText } from '../../src/experiment/outages/run-text.ts';
 import { runExperiment, simulate } from '../../src/index.ts';
 import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { readProblemVariants } from '../../src/practice/own-problem.ts';
@@ -37,6 +41,7 @@ const APP = { clients: ['alice', { name: 'app', run: 'main' }], program: program
 const BASES: Readonly<Record<ScenarioUse, Keys>> = {
   run: RUN,
   experiment: RUN,
+  map: { ...RUN, outages: ['power'] },
   logs: { problem: 'winners', ensemble: logs(['1.1']) },
   requests: { problem: 'reads', clients: ['alice', 'bob'], script: READS },
   explore: RUN,
@@ -105,6 +110,7 @@ const CHANGES: Readonly<Record<Exclude<ScenarioKey, 'code' | 'studentFile' | 'la
     logs: { problem: 'entries' },
     requests: { problem: 'history' },
   },
+  outages: { to: ['cut'] },
   explore: { to: { crashes: 1 } },
   always: { to: '/x missing', logs: { always: 'leader elected' } },
   eventually: { to: '/x = 2', logs: { eventually: 'leader elected' } },
@@ -127,6 +133,13 @@ const OBSERVERS: Readonly<Record<ScenarioUse, (text: string) => unknown>> = {
   experiment: async (text) => {
     const { ok, runs, table } = await runExperiment(text);
     return { ok, table, runs: runs.map((run) => ({ ...run, scenario: null, warnings: null })), ...checksOf(text) };
+  },
+  map: (text) => {
+    const map = parseOutageMap(text, 'own.yaml');
+    const keys = listRuns(map, new Map());
+    const run = openRun(parseScenario(writeRunText(map, keys[0]!), 'own.yaml'));
+    const { outcome } = measureOutage(run);
+    return { keys, outcome, mutations: run.mutations, check: run.check, limitUs: map.limitUs };
   },
   logs: keysOf,
   requests: keysOf,

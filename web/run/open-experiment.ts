@@ -3,7 +3,7 @@
  * to a run.
  */
 import { VERSION } from '../../src/base/version.ts';
-import { scenarioKind } from '../../src/scenario/header.ts';
+import { isMapText, scenarioKind } from '../../src/scenario/header.ts';
 import { showPage } from './navigate.ts';
 import { libraryScenarios, type LibraryScenario } from './scenarios.ts';
 
@@ -49,6 +49,8 @@ export async function openExperiment(text: string): Promise<void> {
 
 export async function runsAsExperiment(text: string): Promise<boolean> {
   if (scenarioKind(text) !== 'experiment') return false;
+  if (isMapText(text)) return true;
+
   const { hasSeveralRuns, readScenarioYaml } = await import('../../src/scenario/variables.ts');
   try {
     return hasSeveralRuns(readScenarioYaml(text, 'scenario'));

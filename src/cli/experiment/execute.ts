@@ -1,7 +1,6 @@
-/** Hands an experiment's runs to threads or a queue, shows the progress, and writes the CSV and the plot. */
+/** Does an experiment's runs, and writes the CSV and the plot. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { formatCount, pluralize } from '../../base/english.ts';
 import { countRuns, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';
 import { crashedOutcome, type RunOutcome } from '../../experiment/outcome.ts';
 import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
@@ -10,21 +9,16 @@ import { formatCsv } from '../../experiment/table.ts';
 import { hasCode } from '../../scenario/carried-code.ts';
 import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { writeOutput } from '../io/output.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import type { Terminal } from '../io/terminal.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
-import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import type { ExperimentFlags, ExperimentPlan } from './options.ts';
-import { openExperimentThreads, type SharedThreads } from './threads.ts';
-
-type Runner = TaskRunner<ExperimentTask, ExperimentReport>;
+import { INTERRUPT_POLL_MS, openRunner, runTasks, type Runner } from './runner.ts';
+import type { SharedThreads } from './threads.ts';
 
 export interface ExecutedExperiment {
   readonly summary: Summary;
   readonly wallMs: number;
 }
-
-/** Interval at which the command checks for Ctrl-C while workers run, in milliseconds. */
-const INTERRUPT_POLL_MS = 200;
 
 /** After Ctrl-C, the summary and the files cover the runs that had finished. */
 export async function executeExperiment(
@@ -34,7 +28,10 @@ export async function executeExperiment(
   shared?: SharedThreads,
 ): Promise<ExecutedExperiment> {
   const start = performance.now();
-  const runner = await openRunner(plan, flags, terminal, shared);
+  const threads = Math.min(plan.jobs, countRuns(plan.experiment));
+  // A scenario's own bugs stay registered in a thread, where they could replace another file's.
+  const canShare = !hasCode(settingAt(plan.experiment, 0).text);
+  const runner = await openRunner(threads, flags, terminal, canShare ? shared : undefined);
   try {
     const summary = await withBlame(
       plan,
@@ -63,23 +60,6 @@ export async function executeExperiment(
   }
 }
 
-async function openRunner(
-  { experiment, jobs }: ExperimentPlan,
-  { queue }: ExperimentFlags,
-  terminal: Terminal,
-  shared?: SharedThreads,
-): Promise<Runner> {
-  if (queue === undefined) {
-    const threads = Math.min(jobs, countRuns(experiment));
-    // A scenario's own bugs stay registered in a thread, where they could replace another file's.
-    const canShare = shared !== undefined && !hasCode(settingAt(experiment, 0).text);
-    const pool = canShare ? await shared.borrow(threads) : openExperimentThreads(threads, { readsFiles: true });
-    return makeLocalTaskRunner(threads, pool);
-  }
-  const { openExperimentQueue } = await import('../queue/work-queue.ts');
-  return openExperimentQueue(queue, terminal);
-}
-
 function makeTask(
   { experiment, options }: ExperimentPlan,
   { setting, seed }: RunKey,
@@ -97,41 +77,14 @@ function makeTask(
 }
 
 async function runAll(plan: ExperimentPlan, runner: Runner, terminal: Terminal): Promise<RunOutcome[]> {
-  const total = countRuns(plan.experiment);
-  const start = performance.now();
-  const progress = makeProgressLine(terminal);
-  const outcomes: RunOutcome[] = [];
-  const busy = new Set<Promise<unknown>>();
-  let next = 0;
-  while (outcomes.length < total) {
-    for (; next < total && busy.size < runner.places(); next++) {
-      const key = runKeyAt(plan.experiment, next);
-      const running: Promise<unknown> = runner
-        .run(makeTask(plan, key, 'outcome'))
-        .then(
-          (report) =>
-            report !== null && 'outcome' in report ? report.outcome : crashedOutcome(key, 'no worker ran it'),
-          (error: unknown) => crashedOutcome(key, error),
-        )
-        .then((outcome) => outcomes.push(outcome))
-        .finally(() => busy.delete(running));
-      busy.add(running);
-    }
+  const { experiment } = plan;
+  const items = Array.from({ length: countRuns(experiment) }, (_, i) => runKeyAt(experiment, i));
+  const work = { items, makeTask: (key: RunKey) => makeTask(plan, key, 'outcome'), label: '' };
 
-    await Promise.race([...busy, pause(INTERRUPT_POLL_MS, undefined, { ref: false })]);
-    runner.forget();
-    progress.show(() => describeProgress(outcomes.length, total, performance.now() - start));
-    if (await terminal.breathe()) break;
-  }
-
-  progress.clear();
-  return outcomes.slice();
-}
-
-function describeProgress(done: number, total: number, wallMs: number): string {
-  const seconds = Math.ceil(((total - done) * wallMs) / Math.max(1, done) / 1000);
-  const left = seconds < 120 ? `${seconds} s` : `${formatCount(seconds / 60)} min`;
-  return `${formatCount(done)} of ${pluralize(total, 'run')}${done === 0 ? '' : `, about ${left} left`}`;
+  return (await runTasks(work, runner, terminal)).flatMap(([key, report]) => {
+    if ('error' in report) return crashedOutcome(key, report.error);
+    return 'outcome' in report ? report.outcome : [];
+  });
 }
 
 /** The lower panel needs every request of one run, so that run is repeated. Ctrl-C leaves the panel out. */

@@ -1,6 +1,7 @@
 /** Schema of `zablab run --json` for an experiment. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
+import { cellJson } from '../outages/cell-json.ts';
 
 /** In the measurement's unit; null for a wait that didn't end, or a figure without samples. */
 const value = z.number().nullable();
@@ -75,6 +76,11 @@ export const experimentJson = z.strictObject({
   ),
   /** Each distinct warning of any run. */
   warnings: warningsJson,
+  /** Only a map has the rest. Its `cells` take the place of `settings`. */
+  preset: z.string().optional(),
+  cells: z.array(cellJson).optional(),
+  /** With `--baseline`, the cells that got worse. */
+  worse: z.array(z.strictObject({ faults: z.array(z.string()), why: z.string() })).optional(),
 });
 
 export type ExperimentJson = z.output<typeof experimentJson>;

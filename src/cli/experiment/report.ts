@@ -28,15 +28,19 @@ export type ReplayCommand = (run: RunKey) => string;
 /** Settings listed under one finding. The CSV and the JSON have all of them. */
 const OCCURRENCES_MAX = 10;
 
-export function makeReplayCommand(experiment: Experiment, named: string, flags: ExperimentFlags): ReplayCommand {
-  const { bug = [], invariant = [], until, mode, maxSize } = flags;
-  const given = [
+/** Returns the flags that every run got, apart from its preset. */
+export function formatGivenFlags({ bug = [], invariant = [], until, mode, maxSize }: ExperimentFlags): string[] {
+  return [
     ...bug.map((id) => ['--bug', findMutation(id)?.file ?? id]),
     ...invariant.map((id) => ['--invariant', id]),
     ['--until', until],
     ['--mode', mode],
     ['--max-size', maxSize],
   ].flatMap(([flag, value]) => (value === undefined ? [] : [`${flag} ${shellQuote(value)}`]));
+}
+
+export function makeReplayCommand(experiment: Experiment, named: string, flags: ExperimentFlags): ReplayCommand {
+  const given = formatGivenFlags(flags);
   const options = formatOptionFlags(settingAt(experiment, 0).text);
   return ({ setting, seed }) => {
     const sets = listSetAssignments(experiment, setting).map((each) => `--set ${shellQuote(each)}`);

@@ -31,8 +31,9 @@ import {
   type ScenarioInput,
 } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { parseSetFlags, readExperimentKeys, setOptions } from '../io/variables.ts';
+import { asksForMap, parseSetFlags, readExperimentKeys, setOptions } from '../io/variables.ts';
 import { hasDataDirectory } from '../io/watch-command.ts';
+import { planMap } from '../outages/options.ts';
 
 export interface FollowRequest {
   readonly named: string;
@@ -61,11 +62,16 @@ export function readFollowedContent(
   seeksFailure: boolean,
   terminal: Terminal,
 ): Promise<FollowedContent> {
-  return withLatestInput(request, terminal, (input, flags) =>
-    planExperiment(input, flags, terminal) === null
+  return withLatestInput(request, terminal, (input, flags) => {
+    if (asksForMap(input, flags.set)) {
+      planMap(input, flags);
+      return readExperiment(input, { ...flags, set: [] });
+    }
+
+    return planExperiment(input, flags, terminal) === null
       ? readRun(input, flags, seeksFailure, terminal)
-      : readExperiment(input, flags),
-  );
+      : readExperiment(input, flags);
+  });
 }
 
 /** Calls `read` with the file as it is now, while the latest code of its bugs is loaded. Throws InputError. */

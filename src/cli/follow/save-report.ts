@@ -13,6 +13,7 @@ import { parseRunInput } from '../io/run-input.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import type { ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { asksForMap } from '../io/variables.ts';
 import { withLatestInput, listBugFiles, type FollowRequest } from './followed-content.ts';
 
 interface WatchedFile {
@@ -75,6 +76,7 @@ async function checkFile(
 }
 
 function* checkInput(input: ScenarioInput, flags: RunFlags, terminal: Terminal): Generator<void, string> {
+  if (asksForMap(input, flags.set)) return 'is a valid map, which is drawn on the page.';
   if (planExperiment(input, flags, terminal) !== null) return 'is a valid experiment, which runs on the page.';
 
   const { scenario, options } = parseRunInput(input, flags, terminal);

@@ -6,14 +6,10 @@ import { joinWithAnd } from '../../base/english.ts';
 import { makeProgramReader } from '../../library/program-files.ts';
 import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { findProgramPaths, readProgram, withProgram } from '../../scenario/programs/embed.ts';
 import { readYaml, valueAt, type YamlPath } from '../../scenario/yaml-text.ts';
 
 const FLAG = { file: '--program', line: 0, column: 0 };
-
-/** The values of `--program` that each scenario was read with, for the command that repeats its run. */
-export const PROGRAM_FLAGS = new WeakMap<Scenario, readonly string[]>();
 
 /** Returns each embedded program's place in the text, and the name of its main file. */
 export function listMainFiles(text: string): { readonly path: YamlPath; readonly main: string }[] {

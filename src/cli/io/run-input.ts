@@ -12,12 +12,12 @@ import { parseScenarioOrRecording } from '../../simulation/recording-run.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { describeMissingFiles } from '../../text/data-directories.ts';
 import { openDataDirectory } from '../operate/data-directory.ts';
-import { PROGRAM_FLAGS, withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
-import { formatOptionFlags, parseRunOptions, type RunFlags } from './run-options.ts';
+import { withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
+import { formatOptionFlags, parseRunOptions, shellQuote, TEXT_FLAGS, type RunFlags } from './run-options.ts';
 import { readScenarioOrExperiment, type ScenarioInput } from './scenario-input.ts';
 import { tellWhichCodeRuns } from './student-file.ts';
 import type { Terminal } from './terminal.ts';
-import { selectSetting } from './variables.ts';
+import { isMap, selectSetting } from './variables.ts';
 
 export interface RunInput {
   readonly scenario: Scenario;
@@ -36,13 +36,17 @@ export async function readRunInput(named: string, flags: RunFlags, terminal: Ter
 
 export function parseRunInput(input: ScenarioInput, flags: RunFlags, terminal: Terminal): RunInput {
   const { program = [] } = flags;
-  const { text: selected, file, link } = selectSetting(input, flags.set ?? null);
+  const { text: selected, file, link } = selectSetting(input, flags.set ?? null, flags.seed);
   const isChanged =
     program.length > 0 ||
     (selected !== input.text && formatOptionFlags(selected).join() !== formatOptionFlags(input.text).join());
   const text = isChanged ? program.reduce(withProgramFile, withoutExpectedViolation(selected)) : selected;
   const { scenario, options, session } = parseScenarioOrRecording(text, file);
-  PROGRAM_FLAGS.set(scenario, program);
+  const picked = isMap(input) ? (flags.set ?? []) : [];
+  TEXT_FLAGS.set(scenario, [
+    ...picked.map((flag) => `--set ${shellQuote(flag)}`),
+    ...program.map((path) => `--program ${shellQuote(path)}`),
+  ]);
   const overrides = parseRunOptions(flags, link);
   tellWhichCodeRuns(input, flags, terminal);
   if (overrides.mutations === undefined) warnIfBugCodeChanged(scenario, terminal);

@@ -14,13 +14,16 @@ import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import type { Variable } from '../../scenario/experiment-keys.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { findMeantRange } from '../../scenario/seed-range.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
-import { PROGRAM_FLAGS } from './corrected-program.ts';
+
+/** The options that made each scenario's text, and that it doesn't show, for the command that repeats its run. */
+export const TEXT_FLAGS = new WeakMap<Scenario, readonly string[]>();
 
 /** Options as typed, before validation. */
 export interface RunFlags {
@@ -141,7 +144,7 @@ export function reproduceCommand(run: Run, named: string): string {
     shellQuote(named),
     ...formatSetFlags(readScenarioYaml(scenario.source, scenario.file).variables),
     ...formatOptionFlags(scenario.source),
-    ...(PROGRAM_FLAGS.get(scenario) ?? []).map((file) => `--program ${shellQuote(file)}`),
+    ...(TEXT_FLAGS.get(scenario) ?? []),
     `--seed ${shellQuote(seed)}`,
     `--preset ${shellQuote(preset)}`,
     ...formatBugFlags(own, scenario),

@@ -2,11 +2,13 @@
 
 import { pluralize } from '../../base/english.ts';
 import type { ScenarioYaml, Variable } from '../../scenario/experiment-keys.ts';
+import { isMapText } from '../../scenario/header.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { listOptions, withOption } from '../../scenario/programs/options.ts';
 import { isRecordingFile } from '../../scenario/recording-format.ts';
 import { overrideVariables, readScenarioYaml, withValues } from '../../scenario/variables.ts';
+import { selectMapRun } from '../outages/choice.ts';
 import { formatSetFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
 
@@ -23,6 +25,16 @@ export function readExperimentKeys({ text, file }: ScenarioInput): ExperimentKey
   return mayHaveKeys ? readScenarioYaml(text, file) : { variables: [], seeds: null, shown: null };
 }
 
+/** Whether the input has `outages`. A link shows its ensemble, as the workbench does. */
+export function isMap({ text, link }: ScenarioInput): boolean {
+  return link === null && isMapText(text) && !isRecordingFile(text);
+}
+
+/** Whether the command line asks for a whole map or one of its cells, and not for one run. */
+export function asksForMap(input: ScenarioInput, set: readonly string[] = []): boolean {
+  return isMap(input) && !set.some((flag) => flag.startsWith('leader='));
+}
+
 /**
  * Parses each `name=value`. A name can be given several times. Commas also separate values, unless the file's own
  * values of that variable have commas.
@@ -32,7 +44,7 @@ export function parseSetFlags(flags: readonly string[], own: readonly Variable[]
   for (const flag of flags) {
     const [, name, text = ''] = SET_FLAG.exec(flag) ?? [];
     const listed = own.find((variable) => variable.name === name)?.values ?? [];
-    const isWhole = listed.some((value) => value === text || value.includes(','));
+    const isWhole = text.startsWith('{') || listed.some((value) => value === text || value.includes(','));
     const values = isWhole ? [text] : text.split(',').map((value) => value.trim());
     if (name === undefined || values.some((value) => value === '' && !listed.includes(value))) {
       const example = formatSetFlags(own.slice(0, 1)).join(' ') || '--set tick=2s';
@@ -77,7 +89,9 @@ export function setOptions(
  * Narrows an experiment to the setting that `--set` picks. `set` is null for a command without that option. A link
  * shows the first value of each variable, as the workbench does. Throws InputError if several settings remain.
  */
-export function selectSetting(written: ScenarioInput, set: readonly string[] | null): ScenarioInput {
+export function selectSetting(written: ScenarioInput, set: readonly string[] | null, seed?: string): ScenarioInput {
+  if (isMap(written)) return selectMapRun(written, set, seed);
+
   const { input, rest } = setOptions(written, set ?? []);
   const own = readExperimentKeys(input).variables;
   const opened = input.link === null ? own : own.map(({ name, values }) => ({ name, values: values.slice(0, 1) }));

@@ -21,8 +21,10 @@ import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts'
 import type { SharedThreads } from '../experiment/threads.ts';
 import { listMistakes } from '../io/mistakes.ts';
 import { parseRunInput } from '../io/run-input.ts';
-import { readScenarioOrExperiment } from '../io/scenario-input.ts';
+import { readScenarioOrExperiment, type ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { asksForMap } from '../io/variables.ts';
+import { reportMap } from '../outages/report.ts';
 import { listSummaries, reportFailure, summarizeNamedFailure, type FailureReport } from './failure-report.ts';
 import { findProblemKey } from './find-problem.ts';
 import { withLessonSteps } from './lesson-report.ts';
@@ -76,6 +78,8 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
   const { flags, terminal } = suite;
   try {
     const input = await readScenarioOrExperiment(file, terminal);
+    if (asksForMap(input, flags.set)) return await runMapFile(file, input, suite);
+
     const key = await findProblemKey(input, flags);
     if (key?.isRun === false) {
       const failure = { summaries: key.failures, text: listSummaries(key.failures), command: '' };
@@ -113,6 +117,13 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
     const text = mistakes.join('\n');
     return { file, json: null, error, mistakes, failure: { summaries: text.split('\n'), text, command: '' } };
   }
+}
+
+async function runMapFile(file: string, input: ScenarioInput, { flags, terminal }: Suite): Promise<FileResult | null> {
+  const { json, failures } = await reportMap(file, input, flags, terminal);
+  if (!json.complete) return null;
+
+  return { file, json, failure: json.ok ? null : { summaries: failures, text: listSummaries(failures), command: '' } };
 }
 
 async function runExperimentFile(source: ExperimentFile, isExplained: boolean): Promise<FileResult | null> {

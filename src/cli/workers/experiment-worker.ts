@@ -3,7 +3,10 @@
 import { dirname } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { RunKey } from '../../experiment/experiment.ts';
-import { crashedOutcome, measureRun, type RunOutcome } from '../../experiment/outcome.ts';
+import type { CureCandidate } from '../../experiment/outages/cures.ts';
+import { diagnoseOutage, type Diagnosis } from '../../experiment/outages/diagnose.ts';
+import { measureOutage, type OutageOutcome } from '../../experiment/outages/measure.ts';
+import { measureRun, type RunOutcome } from '../../experiment/outcome.ts';
 import { recordLatencies, type LatencyData } from '../../experiment/plot/latency-data.ts';
 import { findBlamedBugs } from '../../explain/blamed-bugs.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
@@ -20,14 +23,17 @@ export interface ExperimentTask extends RunKey {
   readonly text: string;
   readonly file: string;
   readonly options: Pick<RunOptions, 'preset' | 'mutations' | 'untilUs' | 'check' | 'mode' | 'dataMbMax'>;
-  /** What to report: the run's outcome, its requests, or the bugs that cause this violation of it. */
-  readonly wanted: 'outcome' | 'latencies' | Violation;
+  /** What to report: the run's outcome, its requests, or the bugs that cause this violation. A map wants the last two. */
+  readonly wanted: 'outcome' | 'latencies' | Violation | 'outage' | { readonly cures: readonly CureCandidate[] };
 }
 
 export type ExperimentReport =
   | { readonly outcome: RunOutcome }
   | { readonly latencies: LatencyData }
-  | { readonly bugs: readonly string[] };
+  | { readonly bugs: readonly string[] }
+  | { readonly outage: OutageOutcome }
+  | { readonly diagnosis: Diagnosis }
+  | { readonly error: string };
 
 export interface ExperimentWorkerData {
   readonly mutationFiles: readonly string[];
@@ -63,9 +69,15 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
     }
 
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };
+    if (task.wanted === 'outage') return { outage: measureOutage(openRun(scenario, options)).outcome };
+    if ('cures' in task.wanted) {
+      return { diagnosis: diagnoseOutage(openRun(scenario, { ...options, traced: true }), task.wanted.cures) };
+    }
+
     return { bugs: runToCompletion(findBlamedBugs(scenario, options, task.wanted)) };
   } catch (error) {
-    return { outcome: crashedOutcome(task, placeInScenario(error, task.text, task.file)) };
+    const placed = placeInScenario(error, task.text, task.file);
+    return { error: placed instanceof Error ? placed.message : String(placed) };
   }
 }
 

@@ -26,6 +26,7 @@ const COMMENTARY_KEYS: readonly string[] = [
   'try',
   'next',
   'problem',
+  'outages',
   'explore',
   'expect',
   'studentFile',

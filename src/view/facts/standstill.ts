@@ -1,6 +1,7 @@
 /** Why writes stay down although enough servers are running. Each cause rests on recorded elections, or on the state. */
 
 import type { EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { canLog, findWorkingQuorum, isQuorum, isRunning, listVoters } from '../../ensemble/health.ts';
 import { currentServers } from '../../ensemble/views.ts';
@@ -13,7 +14,7 @@ export interface UnheardWinner {
   readonly chosenBy: readonly string[];
   /** Those of `chosenBy` that it can't hear. */
   readonly unheard: readonly string[];
-  /** The running voters that it can hear, which are too few for a quorum. */
+  /** The voters that it can hear, which are too few for a quorum. */
   readonly hears: readonly string[];
   /** The servers from which the unheard ones got the vote. Only a traced run records them. */
   readonly relays: readonly string[];
@@ -76,7 +77,12 @@ export function findStandstill(ensemble: Ensemble, history: ElectionHistory): St
 function findUnheardWinner(ensemble: Ensemble, { choices, adoptions }: ElectionHistory): UnheardWinner | null {
   const { world } = ensemble;
   const running = currentServers(ensemble).filter(({ node }) => isRunning(world, node));
-  const voters = listVoters(ensemble, running);
+  // A server with a stalled log can't finish leaving its role, so it never votes again.
+  const canVote = ({ node, refs }: ServerHandle): boolean =>
+    canLog(world, node) ||
+    peek(world.parts, refs.peer).state === 'LOOKING' ||
+    choices.some((each) => each.node === node);
+  const voters = listVoters(ensemble, running).filter(canVote);
 
   const lastChoice = choices.findLast(({ node }) => voters.some((voter) => voter.node === node));
   const winner = voters.find(({ sid }) => sid === lastChoice?.leader);

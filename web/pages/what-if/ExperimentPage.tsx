@@ -1,19 +1,19 @@
 /** One experiment: its settings or its text, and its results as they arrive. */
 import { lazy, Suspense, useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { readHeaderField } from '../../../src/scenario/header.ts';
-import { copyText } from '../../browser/clipboard.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { builtInExperiments } from '../../run/open-experiment.ts';
 import { BackLink } from '../../site/BackLink.tsx';
 import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
-import { COPIED_LABEL } from '../../text/page.ts';
 import { EXPERIMENT_TEXT } from '../../text/what-if.ts';
-import { readExperimentDraft } from './draft.ts';
+import { startsInEditor } from './draft.ts';
+import { MapView } from './map/MapView.tsx';
 import { Results } from './Results.tsx';
-import { loadExperiment, useExperiment } from './run-experiment.ts';
+import { editExperiment, loadExperiment, useExperiment } from './run-experiment.ts';
 import { Settings } from './Settings.tsx';
+import { ShareButton } from './ShareButton.tsx';
 import { StoredPlot } from './StoredPlot.tsx';
 import './experiment.css';
 
@@ -21,8 +21,8 @@ const ExperimentEditor = lazy(async () => ({ default: (await import('./Experimen
 
 export function ExperimentPage(): ReactElement {
   const wanted = useStore((state) => state.route.id);
-  const { id, text, summary, error } = useExperiment();
-  const [isEditorOpen, setEditorOpen] = useState(() => readExperimentDraft(wanted) !== null);
+  const { id, text, summary, isMap, error } = useExperiment();
+  const [isEditorOpen, setEditorOpen] = useState(() => startsInEditor(wanted));
   const [isEverShown, setEverShown] = useState(false);
   useEffect(() => void loadExperiment(wanted), [wanted]);
 
@@ -45,11 +45,12 @@ export function ExperimentPage(): ReactElement {
     );
   }
 
-  const isEditing = isEditorOpen || summary === null;
+  const hasResults = summary !== null || isMap;
+  const isEditing = isEditorOpen || !hasResults;
   return (
     <div className="site-page experiment-page">
-      <Heading title={summary?.experiment.name} text={text}>
-        {summary !== null && (
+      <Heading title={isMap ? readHeaderField(text, 'name') : summary?.experiment.name} text={text}>
+        {hasResults && (
           <div className="actions">
             <Button icon="code" isOn={isEditing} onPress={() => setEditorOpen(!isEditorOpen)}>
               {EXPERIMENT_TEXT.edit}
@@ -62,6 +63,14 @@ export function ExperimentPage(): ReactElement {
         <Suspense fallback={null}>
           <ExperimentEditor id={id} text={text} error={error} onRun={() => setEditorOpen(false)} />
         </Suspense>
+      )}
+      {isMap && (
+        <MapView
+          text={text}
+          error={isEditing ? null : error}
+          onChange={editExperiment}
+          onEdit={() => setEditorOpen(true)}
+        />
       )}
       {summary !== null && (
         <div className="experiment-columns">
@@ -94,17 +103,5 @@ function Heading({ title, text, children }: HeadingProps): ReactElement {
         {children}
       </div>
     </>
-  );
-}
-
-/** The address already holds the experiment with its settings. */
-function ShareButton(): ReactElement {
-  const [isCopied, setCopied] = useState<boolean | null>(null);
-  return (
-    <Button icon={isCopied === true ? 'check' : 'link'} onPress={() => void copyText(location.href).then(setCopied)}>
-      <span aria-live="polite">
-        {isCopied === null ? EXPERIMENT_TEXT.share : isCopied ? COPIED_LABEL : EXPERIMENT_TEXT.notCopied}
-      </span>
-    </Button>
   );
 }

@@ -1,15 +1,19 @@
-/** What if?: the built-in experiments, each with a image of its stored results. */
+/** What if?: a ready-made map of outages, and the built-in experiments, each with an image of its stored results. */
 import { useEffect, type ReactElement } from 'react';
 import type { StoredResults } from '../../../src/experiment/stored-results.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { Icon } from '../../browser/icons.tsx';
-import { builtInExperiments } from '../../run/open-experiment.ts';
+import { builtInExperiments, openExperiment } from '../../run/open-experiment.ts';
 import type { LibraryScenario } from '../../run/scenarios.ts';
 import { addressOf } from '../../store/route.ts';
 import { GALLERY_TEXT } from '../../text/what-if.ts';
 import { searchWorkerCount } from '../../worker/jobs/job-client.ts';
+import { openExperimentInEditor } from './draft.ts';
 import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
+import { MapView } from './map/MapView.tsx';
+import { READY_MAP } from './map/ready-map.ts';
 import { stopExperiment } from './run-experiment.ts';
+import { ShareButton } from './ShareButton.tsx';
 import { findStoredResults } from './stored-results.ts';
 import { StoredPlot } from './StoredPlot.tsx';
 import './gallery.css';
@@ -22,10 +26,20 @@ export function GalleryPage(): ReactElement {
   useEffect(stopExperiment, []);
   const rankOf = ({ id }: LibraryScenario): number => (FIRST.includes(id) ? FIRST.indexOf(id) : FIRST.length);
   return (
-    <div className="site-page">
+    <div className="site-page gallery-page">
+      <div className="gallery-head">
+        <h1 className="display">{READY_MAP.map.name}</h1>
+        <ShareButton />
+      </div>
+      <MapView
+        text={READY_MAP.text}
+        error={null}
+        onChange={(edit) => void openExperiment(edit(READY_MAP.text))}
+        onEdit={() => void openExperimentInEditor(READY_MAP.text)}
+      />
       <div className="gallery-head">
         <div>
-          <h1 className="display">{GALLERY_TEXT.title}</h1>
+          <h2 className="display">{GALLERY_TEXT.title}</h2>
           <p className="lede">{GALLERY_TEXT.lede}</p>
         </div>
         <a className="btn big" href={addressOf('experiment')}>
@@ -54,9 +68,9 @@ function Card({ experiment: { id, title, text } }: { readonly experiment: Librar
   return (
     <li>
       <StoredPlot id={id} title={title} className="gallery-image" />
-      <h2>
+      <h3>
         <a href={addressOf('experiment', id)}>{title}</a>
-      </h2>
+      </h3>
       <p className="muted">{readHeaderField(text, 'about')}</p>
       <p className="gallery-cost">
         <Icon name="play" size={12} /> <b>{GALLERY_TEXT.run}</b>

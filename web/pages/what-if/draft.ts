@@ -1,6 +1,18 @@
 /** Keeps an experiment's edited text among the user's work. */
+import { showPage } from '../../run/navigate.ts';
 import { experimentIdOf } from '../../run/open-experiment.ts';
 import { experimentKey, markDraftAsShown, moveDraft, readDraft, saveDraft } from '../../store/saved-draft.ts';
+
+let openedToEdit: string | null = null;
+
+export async function openExperimentInEditor(text: string): Promise<void> {
+  openedToEdit = await experimentIdOf(text);
+  showPage('experiment', openedToEdit);
+}
+
+export function startsInEditor(id: string): boolean {
+  return readExperimentDraft(id) !== null || id === openedToEdit;
+}
 
 /** Null unless it has changes that weren't run. */
 export function readExperimentDraft(id: string): string | null {

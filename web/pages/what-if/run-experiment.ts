@@ -10,6 +10,7 @@ import {
   type Experiment,
   type RunKey,
 } from '../../../src/experiment/experiment.ts';
+import type { OutageMap } from '../../../src/experiment/outages/map.ts';
 import { crashedOutcome, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { pickRunToBlame, summarize, type Summary } from '../../../src/experiment/summary.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
@@ -22,6 +23,7 @@ import { getState } from '../../store/store.ts';
 import { EXPERIMENT_TEMPLATE, EXPERIMENT_TEXT } from '../../text/what-if.ts';
 import { jobFailureMessage, searchWorkerCount, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import { markExperimentAsRun, readExperimentDraft, saveControlEdit } from './draft.ts';
+import { drawMap, stopMap } from './map/run-map.ts';
 
 interface OpenExperiment {
   /** Of the page that this belongs to; null before the first. */
@@ -29,6 +31,8 @@ interface OpenExperiment {
   readonly text: string;
   /** Null if the text has an error, or hasn't been run. */
   readonly summary: Summary | null;
+  /** Whether the text is a map of outages, which has its own results. */
+  readonly isMap: boolean;
   readonly error: string | null;
   readonly isRunning: boolean;
   readonly secondsLeft: number | null;
@@ -49,6 +53,7 @@ const store = createStore<OpenExperiment>({
   id: null,
   text: '',
   summary: null,
+  isMap: false,
   error: null,
   isRunning: false,
   secondsLeft: null,
@@ -79,7 +84,7 @@ export async function loadExperiment(id: string): Promise<void> {
   if (request !== requests) return;
 
   if (checked === null || typeof checked === 'string') {
-    store.set({ id, text: text ?? EXPERIMENT_TEMPLATE, summary: null, error: checked });
+    store.set({ id, text: text ?? EXPERIMENT_TEMPLATE, summary: null, isMap: false, error: checked });
   } else begin(id, text ?? '', checked);
 }
 
@@ -152,24 +157,30 @@ function tryEdit(edit: (text: string) => string, text: string): string {
 }
 
 /** Resolves to the experiment, or to its error. A check that's overtaken by another never settles. */
-function check(text: string): Promise<Experiment | string> {
+function check(text: string): Promise<Experiment | OutageMap | string> {
   checker?.end();
   const own = startJobClient();
   checker = own;
   return own.run('experiment', { text }).catch(jobFailureMessage).finally(own.end);
 }
 
-function begin(id: string, text: string, experiment: Experiment): void {
+function begin(id: string, text: string, experiment: Experiment | OutageMap): void {
   stopExperiment();
+  if ('cells' in experiment) {
+    drawMap(text, experiment);
+    return store.set({ id, text, error: null, summary: null, isMap: true });
+  }
+
   if (rememberedCount > REMEMBERED_MAX) {
     remembered.clear();
     rememberedCount = 0;
   }
-  store.set({ id, text, error: null, summary: summarize(experiment, []) });
+  store.set({ id, text, error: null, summary: summarize(experiment, []), isMap: false });
   resumeExperiment();
 }
 
 export function stopExperiment(): void {
+  stopMap();
   for (const worker of workers) worker.end();
   workers = [];
   redraw({ isRunning: false, secondsLeft: null });

@@ -1,7 +1,11 @@
 /** The jobs of an experiment's page. They can take minutes, so they keep reporting that they're alive. */
 import { parseExperiment, type Experiment } from '../../../src/experiment/experiment.ts';
+import { diagnoseOutage, type Diagnosis } from '../../../src/experiment/outages/diagnose.ts';
+import { parseOutageMap, type OutageMap } from '../../../src/experiment/outages/map.ts';
+import { measureOutage, type OutageOutcome } from '../../../src/experiment/outages/measure.ts';
 import { measureRun, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { recordLatencies, type LatencyData } from '../../../src/experiment/plot/latency-data.ts';
+import { isMapText } from '../../../src/scenario/header.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { findBlamedBugs } from '../../../src/explain/blamed-bugs.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
@@ -12,7 +16,9 @@ type Sign = (sign: null) => void;
 const FILE = 'scenario';
 const EVENTS_PER_SIGN = 10_000;
 
-export function checkExperiment({ text }: Jobs['experiment']['requested'], sign: Sign): Experiment {
+export function checkExperiment({ text }: Jobs['experiment']['requested'], sign: Sign): Experiment | OutageMap {
+  if (isMapText(text)) return parseOutageMap(text, FILE);
+
   return parseExperiment(text, FILE, {
     open: (scenario) => {
       sign(null);
@@ -23,6 +29,14 @@ export function checkExperiment({ text }: Jobs['experiment']['requested'], sign:
 
 export function measureSetting({ text, setting, seed }: Jobs['measure']['requested'], sign: Sign): RunOutcome {
   return measureRun(setting, openRun(parseScenario(text, FILE), { seed }), { onEvent: makeHeartbeat(sign) });
+}
+
+export function measureMapRun({ text }: Jobs['outage']['requested'], sign: Sign): OutageOutcome {
+  return measureOutage(openRun(parseScenario(text, FILE)), makeHeartbeat(sign)).outcome;
+}
+
+export function tryCures({ text, candidates }: Jobs['cures']['requested'], sign: Sign): Diagnosis {
+  return diagnoseOutage(openRun(parseScenario(text, FILE), { traced: true }), candidates, makeHeartbeat(sign));
 }
 
 export function recordSetting({ text, seed }: Jobs['latencies']['requested'], sign: Sign): LatencyData {

@@ -94,6 +94,8 @@ const JOB_HANDLERS: JobHandlers = {
   excerpt: async (wanted, sign) => (await import('./read-files.ts')).readLogExcerpt(wanted, () => sign(null)),
   experiment: async (requested, sign) => (await import('./experiment.ts')).checkExperiment(requested, sign),
   measure: async (requested, sign) => (await import('./experiment.ts')).measureSetting(requested, sign),
+  outage: async (requested, sign) => (await import('./experiment.ts')).measureMapRun(requested, sign),
+  cures: async (requested, sign) => (await import('./experiment.ts')).tryCures(requested, sign),
   blame: async (requested, sign) => (await import('./experiment.ts')).blameRun(requested, sign),
   latencies: async (requested, sign) => (await import('./experiment.ts')).recordSetting(requested, sign),
   decisive: (requested) => {

@@ -4,6 +4,10 @@
  */
 import type { Experiment, RunKey } from '../../../src/experiment/experiment.ts';
 import type { RunOutcome as MeasuredRun } from '../../../src/experiment/outcome.ts';
+import type { CureCandidate } from '../../../src/experiment/outages/cures.ts';
+import type { Diagnosis } from '../../../src/experiment/outages/diagnose.ts';
+import type { OutageMap } from '../../../src/experiment/outages/map.ts';
+import type { OutageOutcome } from '../../../src/experiment/outages/measure.ts';
 import type { LatencyData } from '../../../src/experiment/plot/latency-data.ts';
 import type { Violation } from '../../../src/properties/catalog.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
@@ -136,7 +140,10 @@ export interface Jobs {
   /** Event of the decision that the violation depends on; null if no single one exists. */
   readonly decisive: Job<RunJobInput, never, number | null>;
   /** Parses an experiment and checks each of its settings. */
-  readonly experiment: Job<{ readonly text: string }, null, Experiment>;
+  readonly experiment: Job<{ readonly text: string }, null, Experiment | OutageMap>;
+  /** One run of a map, and the cures for one that stays down. */
+  readonly outage: Job<{ readonly text: string }, null, OutageOutcome>;
+  readonly cures: Job<{ readonly text: string; readonly candidates: readonly CureCandidate[] }, null, Diagnosis>;
   /** One run of an experiment. `text` is its setting's. */
   readonly measure: Job<RunKey & { readonly text: string }, null, MeasuredRun>;
   /** The bugs that cause a violation in one of its runs. */
