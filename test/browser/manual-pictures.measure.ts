@@ -75,6 +75,7 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
       await page.getByText(/Invariants held in all 40/).waitFor();
     },
   ],
+  ['outages', '#what-if', (page) => page.locator('.outage-cures').waitFor()],
   [
     'application',
     '#s=basics/first-steps',
@@ -110,15 +111,6 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
     '.course-opening',
   ],
   ['learn', '#learn', (page) => page.getByRole('link', { name: 'Close the demo' }).dispatchEvent('click')],
-  [
-    'practice',
-    '#practice=winners&n=7',
-    async (page) => {
-      await page.setViewportSize({ width: 1180, height: 500 });
-      await page.getByRole('checkbox', { name: 's5' }).press('Space');
-      await page.getByRole('button', { name: 'Check' }).click();
-    },
-  ],
   [
     'lecture',
     '#s=failures/leader-crash',
