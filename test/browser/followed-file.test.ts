@@ -4,7 +4,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 import { newFolder } from '../support/folder.ts';
 import { serveFile } from '../support/followed-file.ts';
 import { suite } from '../support/suites.ts';

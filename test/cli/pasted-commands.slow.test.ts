@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { makePrinter } from '../../src/cli/io/printer.ts';
 import type { RunLink } from '../../src/scenario/link.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
+import { writeFragment } from '../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 
 function print(text: string, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {

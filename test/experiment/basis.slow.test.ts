@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runExperiment } from '../../src/library/run-experiment.ts';
-import { readPackedLink } from '../../src/scenario/link.ts';
+import { readPackedLink } from '../../src/scenario/read-link.ts';
 
 const WRITES = 'workload: { clients: app, do: set /k x, rate: 5/s }';
 

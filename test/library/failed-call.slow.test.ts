@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { expect, test, vi } from 'vitest';
 import { simulate, ZooKeeperError } from '../../src/index.ts';
 import type { Client, Simulation } from '../../src/library/simulate-types.d.ts';
-import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 
 async function fail(program: (sim: Simulation, alice: Client) => Promise<unknown>, seed = 7) {
   const sim = simulate({ seed, clients: [{ name: 'alice', servers: ['s1'] }] });

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { listBuiltInScenarios } from '../../src/cli/io/scenario-input.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { replaceBugCodes } from '../../src/scenario/former/bug-codes.ts';
-import { readPackedLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readPackedLink } from '../../src/scenario/read-link.ts';
 import { activeMutationIds } from '../../src/search/shrink/mutations.ts';
 
 test("a bug's catalog code becomes its ID in a scenario, a lesson's step, a link, and a file to shrink", () => {

@@ -8,7 +8,7 @@ import { notesOf } from '../../src/actions/note.ts';
 import { openLinks } from '../../src/kernel/network-faults.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { runText } from '../support/run-text.ts';

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hashString } from '../../src/base/hash.ts';
 import { releasedSteps } from '../../src/scenario/former/lesson-steps.ts';
-import { readPackedLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readPackedLink } from '../../src/scenario/read-link.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import {
   formatLessonProgress,

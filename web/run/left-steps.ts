@@ -3,7 +3,8 @@
  * outlast a reload and a visit to another page, but aren't shared with the address.
  */
 import type { RunLink } from '../../src/scenario/link.ts';
-import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
+import { writeFragment } from '../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 import { readEntry, writeEntry } from '../browser/history-entry.ts';
 import type { LessonProgress } from '../store/state.ts';
 import { getState } from '../store/store.ts';

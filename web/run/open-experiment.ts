@@ -38,7 +38,7 @@ export async function experimentIdOf(text: string): Promise<string> {
 /** Null if the id names nothing. Rejects with an InputError if it's damaged. */
 export async function readExperimentText(id: string): Promise<string | null> {
   if (!id.includes('=')) return builtInExperiments().find((each) => each.id === id)?.text ?? null;
-  const { readFragment } = await import('../../src/scenario/share/fragment.ts');
+  const { readFragment } = await import('../../src/scenario/share/read-fragment.ts');
   const read = await readFragment(`#${id}`);
   return read !== null && !read.isChanged && 'text' in read.link.scenario ? read.link.scenario.text : null;
 }

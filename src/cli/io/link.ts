@@ -1,7 +1,7 @@
 /** Reads a web UI link that was passed on the command line. src/scenario/link.ts defines the format. */
 
-import { invalidLinkError } from '../../scenario/link.ts';
-import { readFragment, type DecodedLink } from '../../scenario/share/fragment.ts';
+import { invalidLinkError } from '../../scenario/read-link.ts';
+import { readFragment, type DecodedLink } from '../../scenario/share/read-fragment.ts';
 
 export function isLink(text: string): boolean {
   return /^[a-z][a-z0-9+.-]*:\/\//i.test(text) || text.startsWith('#');

@@ -3,7 +3,8 @@
 import { hashText } from '../../base/hash.ts';
 import { describeOtherVersion } from '../../base/version.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { checkpointEvents, findDivergenceFromLink, type RunLink } from '../../scenario/link.ts';
+import { checkpointEvents, type RunLink } from '../../scenario/link.ts';
+import { findDivergenceFromLink } from '../../scenario/read-link.ts';
 
 export interface LinkDivergenceChecker {
   readonly onEvent: (ensemble: Ensemble) => void;

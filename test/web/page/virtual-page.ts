@@ -3,6 +3,7 @@
 import { listBuiltInScenarios, readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import type { FollowedFile } from '../../../src/scenario/followed-file.ts';
 import * as fragment from '../../../src/scenario/share/fragment.ts';
+import { readFragment } from '../../../src/scenario/share/read-fragment.ts';
 import { importShared, moduleLoader } from '../module-copies.ts';
 import { storageOf } from '../simulated-tabs.ts';
 import { PAGE_MODULES, type PageModules } from './page-modules.ts';
@@ -47,9 +48,9 @@ export function startPage(hash: string, options: PageOptions = {}) {
     ...SHARED,
     'src/scenario/share/fragment.ts': {
       ...fragment,
-      readFragment: clock.instant(fragment.readFragment),
       writeFragment: clock.instant(fragment.writeFragment),
     },
+    'src/scenario/share/read-fragment.ts': { readFragment: clock.instant(readFragment) },
   };
 
   const history = historyOf(location, options.entry);
