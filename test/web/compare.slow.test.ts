@@ -31,7 +31,7 @@ test("two branches are identical until the user's action, which is their first d
   moveTo(session, { time: 3_000_000 });
   const viewModel = compareWith(session, { branch: 0, since: null })!;
   expect(viewModel.first).toMatchObject({ event: 451, mine: { text: expect.stringContaining('s1 is killed') } });
-  expect(viewModel.first!.theirs!.text).not.toContain('killed');
+  expect(viewModel.first!.theirs).toBeNull();
   expect(viewModel.narration.some(({ mine, theirs }) => mine !== null && theirs === null)).toBe(true);
   expect(viewModel.narration.some(({ mine, theirs }) => mine === null && theirs !== null)).toBe(true);
   expect(viewModel.fields).toContainEqual(expect.objectContaining({ server: 's1', field: 'state', mine: 'down' }));

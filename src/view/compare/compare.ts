@@ -86,8 +86,8 @@ export interface DivergenceViewModel {
   /** First violation of each run; null for none. */
   readonly broken: { readonly mine: FirstViolation | null; readonly theirs: FirstViolation | null };
   /**
-   * First event that differs, in full. A side is null if its run has already ended. `first` is null if no event differs
-   * so far.
+   * First event that differs, in full. A side is null if its run has ended, or lacks the action. `first` is null if no
+   * event differs so far.
    */
   readonly first: { readonly event: number; readonly mine: EventRow | null; readonly theirs: EventRow | null } | null;
   readonly narration: readonly NarrationPair[];
@@ -158,7 +158,7 @@ export function divergenceViewModel(
     headline: difference === null ? null : describeDivergence(difference, mine.atHead),
     followed: firstConsequences(myRows, theirRows, (time) => lastEventAtOrBefore(mine.trace, time)),
     broken: { mine: firstViolationIn(mine), theirs: firstViolationIn(theirs) },
-    first: event === null ? null : { event, mine: rowAt(mine, event), theirs: rowAt(theirs, event) },
+    first: event === null ? null : { event, mine: rowAt(mine, theirs, event), theirs: rowAt(theirs, mine, event) },
     narration,
   };
 }
@@ -248,8 +248,11 @@ function isSame(one: TraceRow, other: TraceRow): boolean {
   );
 }
 
-function rowAt(side: CompareSide, id: number): EventRow | null {
-  const event = eventIn(side, id);
+/** Whatever happens to come next in one run is no counterpart of an action in the other. */
+function rowAt(side: CompareSide, other: CompareSide, id: number): EventRow | null {
+  const isAction = (each: CompareSide): boolean => eventIn(each, id)?.actor === 'input';
+  const isNarrated = side.eventLog.entries[countUpToEvent(side.eventLog.entries, id) - 1]?.event === id;
+  const event = isAction(other) && !isAction(side) && !isNarrated ? null : eventIn(side, id);
   return event === null ? null : eventRow(event, side.atHead, makeNameLookup(side.atHead));
 }
 
