@@ -310,3 +310,11 @@ test('a second search warns of the results that it replaces or leaves behind, an
     expect(readFileSync(join(folder, name), 'utf8')).toBe('script: [] # mine');
   }
 });
+
+test('a fault that never fires is refused, unless it is optional', async () => {
+  const exploreWith = (optional: boolean) =>
+    zablab(['explore', '-'], { stdin: scenarioOf([{ drop: { type: 'TRUNC', optional } }, { alice: 'get /x' }]) });
+
+  expect(await exploreWith(false)).toMatchObject({ code: 2, err: expect.stringContaining('never fired, because') });
+  expect(await exploreWith(true)).toMatchObject({ code: 0 });
+});
