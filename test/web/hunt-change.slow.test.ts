@@ -94,7 +94,7 @@ const HARMS_OF_IDEAS = [
   ['One ack commits', 'I-LOSS'],
   ['Ack before fsync', 'I-LOSS'],
   ['Highest ID leads', 'I-LIVE'],
-  ['Flexible quorums', 'I-DUR'],
+  ['Flexible quorums', 'I-SPEC'],
 ];
 
 test.for(everyNth(HARMS_OF_IDEAS, 2))('the idea "%s" shows %s', async ([title, property]) => {

@@ -1,7 +1,7 @@
 /**
- * I-DUR: a transaction is on the disks of a quorum when its leader commits it, and so are the history and the epoch of
- * a leader when it is established. A transaction that fewer servers hold may be lost later; this property needs no such
- * loss. It catches acks that were counted twice, came too early or came from servers without a vote.
+ * I-DUR: when a leader commits a transaction, the voters that lack it on disk can't form a quorum, or they could elect
+ * a leader without it. When a leader is established, its history and its epoch are on a quorum of disks. This property
+ * needs no actual loss. It catches acks that were counted twice, came too early or came from servers without a vote.
  *
  * Checked at each commit and each establishment, from the files that would survive a power loss. A server that holds a
  * later transaction or a later snapshot counts. No server may go back to an earlier epoch. A disk that was wiped or
@@ -42,7 +42,7 @@ export const durableCommitInvariant = defineInvariant({
   id: 'I-DUR',
   isOptional: true,
   isHunted: true,
-  statement: 'a write or an epoch is on a quorum of disks before it counts, and epochs never go back',
+  statement: "no quorum of disks lacks a committed write, a quorum has each leader's epoch, and epochs never go back",
   exercisedBy: 'a write is committed',
   memory: {
     make: (): DiskFaults => ({ broken: [], areMembersEdited: false }),
@@ -146,6 +146,10 @@ function checkHolders(
     holders.push(server.sid);
     if (formsQuorum(config.verifier, holders)) return null;
   }
+
+  // Half of an even ensemble is no quorum, but every election includes one of its servers (Flexible Paxos).
+  const lacking = config.verifier.voters.filter((voter) => !holders.includes(voter));
+  if (kind === 'commit' && !formsQuorum(config.verifier, lacking)) return null;
 
   return { property: 'I-DUR', kind, operands: { sid, zxid, holders } };
 }
