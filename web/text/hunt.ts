@@ -13,6 +13,7 @@ export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   thorough: 'Thorough: varied, lasting, walks',
   varied: 'Varied: any settings and load',
   lasting: 'Lasting: faults that outlast the timeouts',
+  syncs: 'Syncs: thorough, and reads after a sync',
   walks: 'Walks: a fault at any step',
   full: 'Full: every kind of run',
   mixed: 'Mixed: episodes, themes, random, and members',

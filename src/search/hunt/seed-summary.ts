@@ -26,7 +26,8 @@ export function withAddedRun(first: RunSummary, added: RunSummary): RunSummary {
     rareStates: new Set([
       ...first.rareStates,
       ...added.rareStates,
-      added.strategy === 'walks' ? ADDED_WALKS : LASTING_RUN,
+      ...(added.strategy === 'walks' ? [ADDED_WALKS] : []),
+      ...(added.strategy === 'lasting' ? [LASTING_RUN] : []),
     ]),
     situations: new Set([...first.situations, ...added.situations]),
     isUndecided: first.isUndecided || added.isUndecided,

@@ -57,7 +57,7 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
 });
 
 test('only `full` and the later strategies have an acceptance phase and check I-WORK, and only the later ones check I-STUCK', () => {
-  const later = ['thorough', 'varied', 'lasting'];
+  const later = ['thorough', 'varied', 'lasting', 'syncs'];
   const checking = (id: PropertyId) =>
     HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
   expect(checking('I-WORK')).toEqual([...later, 'walks', 'full']);

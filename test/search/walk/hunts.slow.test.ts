@@ -22,7 +22,7 @@ const huntJson = async (line: string, ...more: string[]) => JSON.parse((await hu
 test('the default takes walks from seed 33, and no other strategy adds any', () => {
   const seeds = Array.from({ length: 110 }, (_, seed) => seed);
   expect(seeds.filter((seed) => takesWalks('thorough', seed))).toEqual([33, 69, 105]);
-  expect(HUNT_STRATEGIES.filter((strategy) => takesWalks(strategy, 33))).toEqual(['thorough', 'walks']);
+  expect(HUNT_STRATEGIES.filter((strategy) => takesWalks(strategy, 33))).toEqual(['thorough', 'syncs', 'walks']);
 });
 
 test('the default adds failing steps wherever it walks, and `walks` at every fourth seed', () => {
