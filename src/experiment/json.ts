@@ -20,7 +20,7 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
     ok: isComplete && runs.every(hasPassed),
     complete: isComplete,
     answer: formatAnswer(summary, mainMeasurement(summary)),
-    units: Object.fromEntries(columns.map(({ name, unit }) => [name, JSON_UNITS[unit]] as const)),
+    units: exportUnits(columns),
     settings: rows.map((own, setting) => ({
       values: nameValues(experiment, setting),
       measurements: Object.fromEntries(columns.flatMap(({ name }) => spreadEntry(own, name))),
@@ -45,6 +45,10 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
     })),
     warnings: listDistinctWarnings(summary).map(exportWarning),
   };
+}
+
+export function exportUnits(measurements: readonly Pick<Measurement, 'name' | 'unit'>[]) {
+  return Object.fromEntries(measurements.map(({ name, unit }) => [name, JSON_UNITS[unit]] as const));
 }
 
 export function exportMeasurements(measurements: readonly Measurement[]): Record<string, number | null> {

@@ -29,10 +29,11 @@ export const BUG_AND_FIX: SideNames = {
 
 /** The user's own change may well be no bug. */
 export const WITH_AND_WITHOUT: SideNames = {
-  ...BUG_AND_FIX,
   mutated: 'with',
   fixed: 'without',
   runs: 'The runs with and without the change',
+  remedy: 'the original',
+  identical: "The runs with and without the change are identical, so this scenario can't tell them apart.",
 };
 
 /** `studentCode` is a name such as "your planSync". */

@@ -41,6 +41,7 @@ Examples:
   zablab run my.yaml --trace events.ndjson      save every event and its cause
   zablab run 'http://host/#s=basics/watch&e=9'  replay a link from the web UI
   zablab run experiments/failover --plot a.svg  answer a question with a table and a picture
+  zablab run tests/ --against ../before         say what your change breaks, fixes, and costs
   generate | zablab run -                       read a scenario from stdin
   zablab run tests/ --junit results.xml         run every scenario in a directory
 

@@ -19,6 +19,7 @@ export function addRun(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--preset', "commas separate several; default: the scenario's, or fixed"))
     .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128'))
     .addOption(sharedOption('--bug'))
+    .addOption(sharedOption('--against', 'says what your change breaks, fixes, and costs'))
     .addOption(sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none"))
     .option('--until <time>', 'stop at this virtual time, such as 1.5s or 2min')
     .addOption(sharedOption('--mode'))

@@ -26,11 +26,11 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
-    .addOption(sharedOption('--against', 'shows what your edit changed'))
+    .addOption(sharedOption('--against', 'shows what your change affects, breaks, and fixes'))
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))
     .option(
       '--strategy <name>',
-      'how to generate runs: thorough, varied, lasting, walks, full, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages (default: thorough)',
+      'how to generate runs: thorough, varied, lasting, syncs, walks, full, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages (default: thorough)',
     )
     .optionsGroup('How long to search:')
     .addOption(sharedOption('--runs', 'with the seeds from 1 to n'))

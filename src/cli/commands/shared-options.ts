@@ -45,7 +45,10 @@ const SHARED_FLAGS = {
     note: 'needed if the scenario uses one',
     parse: collectBugFiles,
   },
-  '--against': { value: '<dir>', meaning: 'compare with another Zablab checkout' },
+  '--against': {
+    value: '<dir>',
+    meaning: 'compare with another Zablab checkout, or with "original", the servers without --bug',
+  },
   '--bugs': { value: '<dir>', meaning: 'for the "find" lab: a directory of your own bugs' },
   '--invariant': {
     value: '<name>',

@@ -25,6 +25,7 @@ import { explainProgramFailure } from '../../explain/program-failure.ts';
 import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
 import type { Explanation } from '../../explain/steps/explanation.ts';
 import { staysSealed, findFunctionTracer } from '../../mutations/mutation.ts';
+import { presetMutations } from '../../mutations/presets.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { runToEnd, type RunResult } from '../../simulation/result.ts';
@@ -41,6 +42,7 @@ import { nameStudentCode } from '../../text/student-code.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { listOriginalBugs, ORIGINAL } from '../io/original.ts';
 import { warnOfOtherVersion } from '../io/other-version.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
@@ -65,10 +67,12 @@ export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' 
 export async function explainCommand(named: string, flags: ExplainFlags, terminal: Terminal): Promise<ExitCode> {
   if (namesTrace(named)) return explainTrace(named, flags, terminal);
 
-  const { json, quiet, level: _level, against, ...choices } = flags;
+  const { json, quiet, level: _level, against: compared, ...choices } = flags;
+  const against = compared === ORIGINAL ? undefined : compared;
   const read = await readRunInput(named, choices, terminal);
   const { scenario, options } = read;
   const run = openRun(scenario, options);
+  const original = compared === ORIGINAL ? leaveOutChange(run, options) : null;
   warnOfAssumedReleases(terminal, run.preset, scenario);
   const isSilent = json === true || quiet === true;
   const result = await terminal.atOnce(() =>
@@ -110,11 +114,13 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
     text,
     advice = '',
     isUseful,
-  } = await terminal.atOnce(async () =>
-    other === null
-      ? analyze(run, options, steps?.explanation ?? null, line !== null, flags)
-      : analyzeAgainstBuild(compareBuilds(other, await loadBuilds(other.folder, input, terminal), scenario, options)),
-  );
+  } = await terminal.atOnce(async () => {
+    if (original !== null) return analyzeAgainstOriginal(run, options, original, flags);
+    if (other === null) return analyze(run, options, steps?.explanation ?? null, line !== null, flags);
+    return analyzeAgainstBuild(
+      compareBuilds(other, await loadBuilds(other.folder, input, terminal), scenario, options),
+    );
+  });
 
   const report = steps?.explanation.replays ?? null;
   const replays = report && { summary: report.summary, rows: report.rows.map(({ branch: _branch, ...row }) => row) };
@@ -194,11 +200,36 @@ function analyze(
 
   const fix = fixBugs(scenario, options, causes);
   const studentCode = nameStudentCode(mutations.map(({ id }) => id));
-  const otherSides = hasOwnChange && explanation === null ? WITH_AND_WITHOUT : BUG_AND_FIX;
+  const otherSides = hasOwnChange ? WITH_AND_WITHOUT : BUG_AND_FIX;
   const sides = studentCode === null ? otherSides : studentSides(studentCode);
   const analysis = analyzeAgainstFix(scenario, options, fix, level, sides);
   if (isLineOnly) return { ...analysis, text: `\n${analysis.text}` };
   return explanation === null ? withClientDifference(analysis, scenario, options, fix, sides) : analysis;
+}
+
+/** Throws InputError if the run has no bugs besides its release's. */
+function leaveOutChange({ scenario, preset, mutations }: Run, options: RunOptions): Fix {
+  const released = presetMutations(preset) ?? [];
+  const added = mutations.filter((bug) => !released.includes(bug)).map(({ id }) => id);
+  const kept = listOriginalBugs(added);
+  return fixBugs(
+    scenario,
+    options,
+    added.filter((id) => !kept.includes(id)),
+  );
+}
+
+function analyzeAgainstOriginal(
+  { scenario, mutations }: Run,
+  options: RunOptions,
+  original: Fix,
+  flags: OutputFlags,
+): Analysis {
+  if (staysSealed(mutations, [])) return { found: {}, text: `${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
+
+  const level = isDetailed(flags) ? 'detail' : 'rule';
+  const analysis = analyzeAgainstFix(scenario, options, original, level, WITH_AND_WITHOUT);
+  return withClientDifference(analysis, scenario, options, original, WITH_AND_WITHOUT);
 }
 
 /** A run without a violation has no steps that would show the bug's effect on clients. */
@@ -225,7 +256,11 @@ function withClientDifference(
 function sharedInput(named: string, { link, text }: RunInput, choices: OtherBuildInput['choices']): OtherBuildInput {
   if (link !== null) return { named, stdin: '', choices };
   const isFile = named !== '-' && existsSync(named) && statSync(named).isFile();
-  return isFile ? { named: resolve(named), stdin: '', choices } : { named: '-', stdin: text, choices };
+  if (isFile) return { named: resolve(named), stdin: '', choices };
+
+  // The text has the programs of `--program` already.
+  const { program: _, ...others } = choices;
+  return { named: '-', stdin: text, choices: others };
 }
 
 /** The analysis that is printed after the steps that lead to the violation. */

@@ -22,7 +22,6 @@ import { runHuntChunk, type HuntTask } from '../workers/hunt-chunk.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { HAS_WORKER_SCRIPT, openHuntThreads, startHuntWorker, type HuntThreads } from '../workers/start-hunt-worker.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
-import type { OtherCheckout } from './against.ts';
 import type { HuntOptions } from './options.ts';
 
 export interface HuntRunner extends TaskRunner<HuntTask, ChunkReport> {
@@ -66,13 +65,20 @@ const SAVE_INTERVAL_MS = 20_000;
 /** Most chunks finish within this time, and then leave no gaps between the hunt's seeds. */
 const FINISHING_MS = 2000;
 
+/** The servers without the user's change (against.ts). */
+export interface Original {
+  /** Returns the report of a task that asked for hashes, with the comparison in their place. */
+  readonly compare: (task: HuntTask, report: ChunkReport) => Promise<ChunkReport>;
+  readonly close: () => Promise<void>;
+}
+
 export interface HuntContext {
   readonly hunt: Hunt;
   readonly options: HuntOptions;
   /** Text of the scenario that contains the code of its mutations; null if there is none. */
   readonly code: string | null;
   readonly runner: HuntRunner;
-  readonly otherCheckout: OtherCheckout | null;
+  readonly original: Original | null;
   readonly save: () => void;
 }
 
@@ -81,7 +87,7 @@ export interface HuntContext {
  * Ctrl-C is pressed. Returns true for Ctrl-C.
  */
 export async function runChunks(context: HuntContext, terminal: Terminal): Promise<boolean> {
-  const { hunt, options, code, runner, otherCheckout, save } = context;
+  const { hunt, options, code, runner, original, save } = context;
   const start = performance.now();
   const before = hunt.wallMs;
   const wallMs = (): number => before + performance.now() - start;
@@ -94,7 +100,7 @@ export async function runChunks(context: HuntContext, terminal: Terminal): Promi
     let report: ChunkReport | null;
     try {
       report = await runner.run(sent);
-      if (report !== null && otherCheckout !== null) report = await otherCheckout.compare(sent, report);
+      if (report !== null && original !== null) report = await original.compare(sent, report);
     } catch (error) {
       // With results to report, the seeds are listed as not run instead.
       if (isHeapFullError(error) && countResults(hunt) === 0) {
@@ -121,7 +127,7 @@ export async function runChunks(context: HuntContext, terminal: Terminal): Promi
     while (busy.size < runner.places()) {
       const task = nextChunkTask(hunt);
       if (task === null) break;
-      const sent = { ...task, code, wantsHashes: otherCheckout !== null };
+      const sent = { ...task, code, wantsHashes: original !== null };
       busy.set(task, { sent, running: runOne(task, sent).finally(() => busy.delete(task)) });
     }
 

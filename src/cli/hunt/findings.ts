@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
-import { customMutationRules } from '../../mutations/custom-mutations.ts';
+import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule } from '../../search/hunt/harm-level.ts';
@@ -15,6 +15,8 @@ import {
   describeHarmSearch,
   describeRefinementFailures,
   harmHeading,
+  isOwnDeparture,
+  OWN_DEPARTURE,
   showedNoHarm,
 } from '../../search/hunt/refinement-text.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
@@ -25,6 +27,7 @@ import { tenthsText } from '../../text/time.ts';
 import { isCheckout } from '../checkout.ts';
 import { carriedCodeLines } from '../io/carry-code.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
+import { ORIGINAL } from '../io/original.ts';
 import { isDetailed } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
@@ -155,7 +158,8 @@ export function evidenceMark(id: string): string {
 }
 
 function bugText(found: CounterexampleJson): string {
-  const causes = found.mutations.map((id) => mutationTitle(id) + evidenceMark(id)).join(' + ');
+  const title = (id: string): string => (isCustomMutation(id) ? `your change (${id})` : mutationTitle(id));
+  const causes = found.mutations.map((id) => title(id) + evidenceMark(id)).join(' + ');
   return escapeControlChars(causes || `${headlineText(found)} with seed ${found.seed}`);
 }
 
@@ -173,7 +177,9 @@ function describeFinding(
   const { mutations, sentence, account } = found;
   const indented = (text: string): string => wrapText(escapeControlChars(text), columns, '  ');
   const summary = [
-    colors.red(hangingIndent(headlineText(found), columns)),
+    isOwnDeparture(found)
+      ? colors.yellow(`${OWN_DEPARTURE} (${found.property})`)
+      : colors.red(hangingIndent(headlineText(found), columns)),
     ...(sentence === '' ? [] : [indented(`${sentence}.`)]),
     ...(mutations.length === 0 ? [] : [indented(`Cause: ${bugText(found)}`)]),
   ];
@@ -243,11 +249,11 @@ function suspicionsAbout({ violatedThere }: CounterexampleJson): string[] {
 
 function otherCheckoutLines({ property, violatedThere }: CounterexampleJson, { against }: HuntRequest): string[] {
   if (violatedThere === undefined) return [];
-  const checkout = against === undefined ? 'The unedited checkout' : `The checkout in ${against}`;
+  const checkout = against === undefined || against === ORIGINAL ? 'The original' : `The checkout in ${against}`;
   return [
     violatedThere
-      ? `${checkout} also violates ${property} in this run, so the violation doesn't come from your edit.`
-      : `${checkout} doesn't violate ${property} in this run, so your edit makes the difference.`,
+      ? `${checkout} also violates ${property} in this run, so the violation doesn't come from your change.`
+      : `${checkout} doesn't violate ${property} in this run, so your change makes the difference.`,
   ];
 }
 
@@ -293,7 +299,7 @@ function nextStepLines(
   const programs = found.property === 'I-APP' ? programFlags(found, request) : [];
   const watch = ['zablab page', file, ...bugs].join(' ');
   const comparing = [
-    'To see where your edit changes it:',
+    'To see where your change makes the difference:',
     `  ${['zablab explain', file, ...bugs, againstFlag(request)].join(' ')}`,
   ];
 

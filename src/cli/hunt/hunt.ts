@@ -14,8 +14,8 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { OUTPUT_FORMATS } from '../io/output-formats.ts';
 import { assertWritable } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { openOtherCheckout, type OtherCheckout } from './against.ts';
-import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
+import { openOriginal } from './against.ts';
+import { openHuntRunner, runCanary, runChunks, type Original } from './chunks.ts';
 import type { HuntJson } from './json.ts';
 import { mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
@@ -140,10 +140,10 @@ async function runWholeHunt(
   };
 
   let changed: ChangedRunJson = bestChangedRun([folder?.earlier ?? {}]);
-  let otherCheckout: OtherCheckout | null = null;
+  let original: Original | null = null;
   try {
-    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options, code);
-    const work = { hunt, options, code, runner, otherCheckout, save: () => void save(jsonOf(false)) };
+    if (options.against !== null) original = await openOriginal(options.against, options, code, terminal);
+    const work = { hunt, options, code, runner, original, save: () => void save(jsonOf(false)) };
     const canary = await runCanary(work, terminal);
     const jsonOf = (isOver: boolean): HuntJson => ({
       ...buildHuntJson(hunt, canary, options.seeds, isOver),
@@ -178,7 +178,7 @@ async function runWholeHunt(
     );
     return { json, isInterrupted, unwritten: save(json) };
   } finally {
-    await Promise.all([runner.close(), otherCheckout?.close()]);
+    await Promise.all([runner.close(), original?.close()]);
   }
 }
 

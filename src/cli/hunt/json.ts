@@ -102,7 +102,7 @@ const bugEffect = z.strictObject({
 /** How many runs the user's bugs or edit affected (search/effect/effect.ts). */
 const effectCounts = {
   effects: z.array(bugEffect).readonly().optional(),
-  against: traceComparison.extend(changedSeeds).optional(),
+  against: traceComparison.extend({ ...changedSeeds, fixed: traceComparison.optional() }).optional(),
 };
 
 /** A finished range of seeds, with the mutations that were switched off. Reports are merged chunk by chunk. */

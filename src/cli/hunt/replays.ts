@@ -15,6 +15,7 @@ import { findOwnChange } from '../../search/effect/effect.ts';
 import { readRunKeys } from '../../search/shrink/document.ts';
 import { loadProbe } from '../explain/against/compare-builds.ts';
 import { carryCode } from '../io/carry-code.ts';
+import { listOriginalBugs, ORIGINAL } from '../io/original.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
 import { attempt } from '../workers/refine-task.ts';
@@ -23,13 +24,15 @@ import type { HuntJson } from './json.ts';
 
 export type ChangedRunJson = Pick<HuntJson, 'changedRun' | 'changedRunFailure'>;
 
-/** Records whether each counterexample has its violation in the other checkout too. */
+/** Records whether each counterexample has its violation without the user's change too. */
 export async function replayCounterexamples(context: HuntContext): Promise<void> {
   const { found } = context.hunt;
   if (context.options.against === null || found.length === 0) return;
 
-  const observe = await openOtherObserver(context);
+  const observeCheckout = context.options.against === ORIGINAL ? null : await openOtherObserver(context);
   for (const [i, each] of found.entries()) {
+    const observe = observeCheckout ?? observerOfOriginal(context, each.mutations);
+
     // Some invariants are checked only if a scenario names them.
     const expect = [{ violates: each.property }];
     const there = attempt(() => observe({ ...readRunKeys(parseScenario(each.repro, 'counterexample')), expect }));
@@ -43,7 +46,8 @@ export async function findChangedRun(context: HuntContext, terminal: Terminal): 
   const { settings } = hunt.order;
 
   // A resumed hunt may have counts from a checkout that it wasn't given this time.
-  const change = findOwnChange(options.against === null ? { effects: hunt.totals.effects } : hunt.totals);
+  const hasCheckout = options.against !== null && options.against !== ORIGINAL;
+  const change = findOwnChange(hasCheckout ? hunt.totals : { effects: hunt.totals.effects });
   if (change === null || hunt.found.length + hunt.aborted.length > 0 || (await terminal.breathe())) return null;
 
   const observeUnchanged =
@@ -81,6 +85,14 @@ export function bestChangedRun(hunts: readonly ChangedRunJson[]): ChangedRunJson
 
   const [changedRunFailure] = hunts.flatMap((hunt) => hunt.changedRunFailure ?? []);
   return changedRunFailure === undefined ? {} : { changedRunFailure };
+}
+
+/** `needed` are the bugs of a counterexample. */
+function observerOfOriginal({ options }: HuntContext, needed: readonly string[]): ChangedRunOrder['observeUnchanged'] {
+  const { settings } = options;
+  const kept = listOriginalBugs(settings.mutations);
+  const bugs = settings.mutations.filter((id) => !kept.includes(id));
+  return observerWithoutRules({ ...settings, mutations: needed }, { bugs });
 }
 
 async function openOtherObserver({ options, code }: HuntContext): Promise<ChangedRunOrder['observeUnchanged']> {

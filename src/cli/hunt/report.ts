@@ -7,7 +7,7 @@ import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.t
 import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { describeEffects, describeMissingEffect } from '../../search/effect/effect-text.ts';
+import { describeCredit, describeEffects, describeMissingEffect } from '../../search/effect/effect-text.ts';
 import { sumEffectCounts } from '../../search/effect/effect.ts';
 import {
   ABORTED_SEEDS_MAX,
@@ -277,11 +277,18 @@ function emptyResultText(json: HuntJson, { colors }: Terminal): string {
     );
   }
 
+  const fixed = json.against?.fixed;
+  const credit = fixed === undefined ? '' : describeCredit(fixed, json.properties.map(invariantLabel));
+  if (fixed?.differed === 0 && json.properties.length > 0) return colors.yellow(credit);
+
   const missingEffect = describeMissingEffect(json);
   if (missingEffect !== null) return colors.yellow(`${escapeControlChars(missingEffect)}.`);
-  return reliabilityWarnings(json).length > 0
-    ? colors.yellow('Inconclusive: no violations were found, but see the warnings below.')
-    : colors.green('No violations found.');
+  if (reliabilityWarnings(json).length > 0) {
+    return colors.yellow('Inconclusive: no violations were found, but see the warnings below.');
+  }
+
+  const isCredited = fixed !== undefined && fixed.differed > 0;
+  return colors.green(isCredited ? `No violations found. ${credit}` : 'No violations found.');
 }
 
 /** Chunks that an earlier version saved don't say which assertions they reached. */
@@ -385,7 +392,7 @@ function nextHuntLines(
   if (against !== undefined) return [];
   return [
     ...(isCheckout()
-      ? ['If you edited the source, add `--against` with an unedited checkout to see what your edit changed.']
+      ? ['If you edited the source, add `--against` with an unedited checkout to see what your change does.']
       : []),
     'The simulated servers have no known bugs by default. To find a real one:',
     `  zablab hunt --bug ZOOKEEPER-4643 ${unusedOutFlag()}`,

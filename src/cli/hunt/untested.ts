@@ -10,6 +10,7 @@ import {
   type ScenarioTrial,
   type UntestedBug,
 } from '../../search/effect/suggest-scenario.ts';
+import { ORIGINAL } from '../io/original.ts';
 import { readBuiltInScenario } from '../io/scenario-input.ts';
 import { packageFolder } from '../package-root.ts';
 import { hashOfBundle } from '../queue/build-id.ts';
@@ -34,7 +35,7 @@ export function untestedChangeLines(json: HuntJson, request: HuntRequest): strin
   if (found.length > 0) return [];
 
   const lines = untested.flatMap((each) => adviceForBug(each, json));
-  if (against?.differed === 0) lines.push(...adviceForEdit(json, request));
+  if (against?.differed === 0 && request.against !== ORIGINAL) lines.push(...adviceForEdit(json, request));
   return lines.map((line) => escapeControlChars(line));
 }
 

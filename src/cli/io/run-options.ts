@@ -44,6 +44,28 @@ export function flagName(field: string): string {
   return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
+const REPEATED_FLAGS = [
+  'set',
+  'program',
+  'seed',
+  'seeds',
+  'preset',
+  'invariant',
+  'until',
+  'mode',
+  'maxSize',
+  'jobs',
+] as const;
+
+/** Returns the arguments that give another `zablab run` the same runs. They aren't quoted. */
+export function listRunArguments(flags: RunFlags & { readonly seeds?: string; readonly jobs?: string }): string[] {
+  const bugs = new Set(flags.bug?.map((id) => findMutation(id)?.file ?? id));
+  return [
+    ...REPEATED_FLAGS.flatMap((field) => [flags[field] ?? []].flat().flatMap((value) => [flagName(field), value])),
+    ...[...bugs].flatMap((bug) => ['--bug', bug]),
+  ];
+}
+
 const MODES = ['fine', 'coarse'] as const;
 
 /** Combines the options with the settings of a link. The command line takes precedence. */

@@ -9,6 +9,7 @@ import {
   pickFailingRun,
   nameFailures,
 } from '../../experiment/failing-runs.ts';
+import { exportUnits } from '../../experiment/json.ts';
 import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
@@ -36,6 +37,8 @@ export interface FileResult {
   readonly file: string;
   /** Result of the run; null if the file is not a valid scenario. */
   readonly json: RunJson | ExperimentJson | ProblemJson | null;
+  /** The unit of each of its measurements. */
+  readonly units?: ExperimentJson['units'];
   /** Null if it passes. */
   readonly failure: FileFailure | null;
   /** Set if it couldn't run. */
@@ -109,7 +112,8 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
     const failure = played.result.ok
       ? null
       : await reportFailure({ run, named: file, options, played, flags }, isExplained, terminal);
-    return { file, json: { ...buildRunJson(run, file, played), problem: key?.json.problem }, failure };
+    const units = exportUnits(played.result.measurements);
+    return { file, json: { ...buildRunJson(run, file, played), problem: key?.json.problem }, units, failure };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
 
@@ -135,7 +139,8 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
   const replay = makeReplayCommand(plan.experiment, file, flags);
   const failing = summary.runs.filter((run) => !hasPassed(run));
   const failingPresets = failing.flatMap(({ setting }) => settingAt(plan.experiment, setting).overrides.preset ?? []);
-  const result = { file, json: buildExperimentJson(executed, replay), failingPresets };
+  const json = buildExperimentJson(executed, replay);
+  const result = { file, json, units: json.units, failingPresets };
   if (failing[0] === undefined) return { ...result, failure: null };
 
   const example = pickFailingRun(summary) ?? failing[0];

@@ -20,6 +20,7 @@ import type { RunJson, RunsJson } from './run-json.ts';
 
 export interface RunSeveralFlags extends SuiteFlags {
   readonly watch?: boolean;
+  readonly against?: string;
 }
 
 const SCREEN_LINES = 20;

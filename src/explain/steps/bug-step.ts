@@ -64,10 +64,9 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
   const isServer = ensemble.servers.some(({ node }) => node === event.node);
   const mistake = decision === undefined || event.node < 0 ? null : describeMistake(bugs, decision.name);
   const callout = mistake === null ? 'Made the decision that causes the violation' : `Bug: ${mistake}`;
-  const studentCode = nameStudentCode(
-    bugs.map(({ id }) => id),
-    decision?.name,
-  );
+  const ids = bugs.map(({ id }) => id);
+  const isOwnChange = bugs.length > 0 && bugs.every(({ file, isSealed }) => file !== undefined && isSealed !== true);
+  const studentCode = nameStudentCode(ids, decision?.name) ?? (isOwnChange ? 'your change' : null);
 
   const deed = describeDeed({ node: event.node, mistake, studentCode });
 

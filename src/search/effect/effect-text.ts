@@ -26,7 +26,7 @@ export function describeEffects({ effects = [], against }: EffectCounts, allRuns
   if (against === undefined) return paragraphs;
   return [
     ...paragraphs,
-    `Your edit changed ${countOrNone(against.differed)} of ${outOf(against.runs)}${firstSeedText(against)}.`,
+    `Your change affected ${countOrNone(against.differed)} of ${outOf(against.runs)}${firstSeedText(against)}.`,
   ];
 }
 
@@ -38,8 +38,17 @@ export function describeMissingEffect({ effects = [], against }: EffectCounts): 
     if (rules.length < effect.rules.length) return [`your change to ${joinWithAnd(rules)}`];
     return [effects.length === 1 && isCustomMutation(effect.bug) ? 'your change' : effect.bug];
   };
-  const names = [...effects.flatMap(nameUntestedPart), ...(against?.differed === 0 ? ['your edit'] : [])];
-  return names.length === 0 ? null : `Inconclusive: there's no sign that ${names.join(' or ')} affected any run`;
+  const names = new Set([...effects.flatMap(nameUntestedPart), ...(against?.differed === 0 ? ['your change'] : [])]);
+  return names.size === 0 ? null : `Inconclusive: there's no sign that ${[...names].join(' or ')} affected any run`;
+}
+
+/** Says whether a change that violated none of the hunt's invariants gets credit for that. */
+export function describeCredit(fixed: TraceComparison, invariants: readonly string[]): string {
+  const violated = invariants.length === 0 ? 'an invariant' : invariants.join(' or ');
+  const runs = pluralize(fixed.runs, 'run');
+  return fixed.differed === 0
+    ? `Inconclusive: neither your change nor the original violates ${violated} in ${runs}, so these runs can't tell them apart.`
+    : `The original violates ${violated} in ${formatCount(fixed.differed)} of ${runs}${firstSeedText(fixed)}, and your change in none.`;
 }
 
 function describeRule({ rule, consulted, answeredDifferently }: RuleCount, runs: string): string {

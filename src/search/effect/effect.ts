@@ -32,12 +32,14 @@ export interface BugEffect {
 export interface EditEffect extends TraceComparison {
   /** The lowest seeds whose traces differed. Earlier versions didn't record them. */
   readonly seeds?: readonly number[] | undefined;
+  /** The runs that violated an invariant only without the change. Earlier versions didn't count them. */
+  readonly fixed?: TraceComparison | undefined;
 }
 
 export interface EffectCounts {
   /** One for each bug that the user chose or wrote. */
   readonly effects?: readonly BugEffect[] | undefined;
-  /** The comparison with another checkout. */
+  /** The comparison of `--against`. */
   readonly against?: EditEffect | undefined;
 }
 
@@ -64,7 +66,12 @@ export function findOwnChange({ effects = [], against }: EffectCounts): OwnChang
 }
 
 export function sumEditEffects(parts: readonly EditEffect[]): EditEffect {
-  return { ...sumComparisons(parts), seeds: changedSeedsOf(parts) };
+  const fixes = parts.flatMap((part) => part.fixed ?? []);
+  return {
+    ...sumComparisons(parts),
+    seeds: changedSeedsOf(parts),
+    ...(fixes.length > 0 && { fixed: sumComparisons(fixes) }),
+  };
 }
 
 export function compareTrace(seed: number, differs: boolean): TraceComparison {

@@ -1,6 +1,7 @@
 /** Says how far the search for harm and minimizing got, for the command and the Hunt page. */
 
 import { pluralize } from '../../base/english.ts';
+import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { isBrokenRule, type HarmLevel } from './harm-level.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 
@@ -8,6 +9,20 @@ type RefinementOutcome = Pick<
   HuntCounterexample,
   'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'
 >;
+
+interface Violation {
+  readonly property: string;
+  readonly mutations: readonly string[];
+  /** Whether the servers of `--against` have it too. */
+  readonly violatedThere?: boolean | undefined;
+}
+
+export const OWN_DEPARTURE = "Your change departs from Zab's specification";
+
+/** Whether the user's change only makes the servers differ from Zab, which may be just what it's meant to do. */
+export function isOwnDeparture({ property, mutations, violatedThere }: Violation): boolean {
+  return property === 'I-SPEC' && (violatedThere === false || mutations.some(isCustomMutation));
+}
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   loss: 'A write was lost',
@@ -30,9 +45,9 @@ export function showedNoHarm({ harmlessRuns, isHarmSearchUnfinished }: Refinemen
 }
 
 /** Returns the start of a sentence about a broken rule that no run has extended into harm. */
-export function describeBrokenRule(outcome: RefinementOutcome): string {
+export function describeBrokenRule(outcome: RefinementOutcome & Violation): string {
   const { harmlessRuns, isHarmSearchUnfinished, crashes } = outcome;
-  const opening = 'A server broke a rule, but';
+  const opening = `${isOwnDeparture(outcome) ? OWN_DEPARTURE : 'A server broke a rule'}, but`;
 
   if (showedNoHarm(outcome)) return `${opening} ${pluralize(harmlessRuns, 'more run')} showed no harm`;
   if (harmlessRuns > 0) return `${opening} the search for harm stopped early, after ${pluralize(harmlessRuns, 'run')}`;

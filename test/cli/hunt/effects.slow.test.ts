@@ -107,7 +107,7 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['full
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const { code, out } = await hunt('--runs', '2', '--against', folder);
   expect(code).toBe(0);
-  expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
+  expect(out).toMatch(/^Inconclusive: .*\nYour change affected none of 2 runs\.[^]*SCENARIO --from-script --against /);
 
   // Each of these runs ends its chunk in the other build, because it violates an invariant there.
   const reached = await hunt(
@@ -122,7 +122,7 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['full
     folder,
   );
 
-  expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
+  expect(reached.out).toMatch(/^No violations found\.\nYour change affected 2 of 2 runs \(first at seed 5\)\./);
 });
 
 test('--against says so if the other checkout has the edit too', async () => {

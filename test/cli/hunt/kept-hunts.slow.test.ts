@@ -41,7 +41,11 @@ describe.for(FOLDERS)('%s', (name) => {
   test('resumes, and keeps its finished seeds and counterexamples', async () => {
     const saved = savedHuntJson.parse(readHunt(folder));
     const { first, last } = saved.seeds ?? expect.unreachable(name);
-    const words = [...[SCENARIOS[name] ?? []].flat(), ...saved.mutations.flatMap((id) => ['--bug', id])];
+    const words = [
+      ...[SCENARIOS[name] ?? []].flat(),
+      ...saved.mutations.flatMap((id) => ['--bug', id]),
+      ...saved.properties.flatMap((id) => ['--invariant', id]),
+    ];
     const { code, out, err } = await hunt(
       `--seeds ${first}..${last + 1} --resume --json --out`,
       copyOf(name),

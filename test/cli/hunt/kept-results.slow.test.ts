@@ -97,7 +97,7 @@ async function huntUntil(
   );
 
   await runChunks(
-    { hunt, options, code: null, runner, otherCheckout: null, save: () => void saves.push(snapshot()) },
+    { hunt, options, code: null, runner, original: null, save: () => void saves.push(snapshot()) },
     terminal,
   );
 

@@ -41,11 +41,11 @@ test("another build's counterexample isn't blamed on the current edit", async ()
   const saved = newFolder();
   await hunt(saved, '--bug commit-with-minority');
   const compared = editedCopy(saved, '"shrunk"', '"violatedThere": false, "shrunk"');
-  expect(await merge(compared)).toContain('your edit makes the difference');
+  expect(await merge(compared)).toContain('your change makes the difference');
 
   const { code, out } = await hunt(editedCopy(compared), '--bug commit-with-minority --resume');
   expect([code, out]).toEqual([1, expect.stringContaining('Another build found it')]);
-  expect(out).not.toContain('your edit');
+  expect(out).not.toContain('your change makes');
 });
 
 test("an earlier release's seeds ran on another build, even once this one has saved them again", async () => {

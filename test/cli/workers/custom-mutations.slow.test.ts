@@ -48,7 +48,7 @@ test("hunt's worker threads load a custom mutation file, and counterexamples nam
 
   expect(hunted).toMatchObject({
     status: 1,
-    stdout: expect.stringMatching(/\(I-RULE\)[^]*Cause: highest-id@[\da-f]{8}\n/),
+    stdout: expect.stringMatching(/\(I-RULE\)[^]*Cause: your change \(highest-id@[\da-f]{8}\)\n/),
   });
 
   const found = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');

@@ -13,7 +13,7 @@ import { escapeControlChars } from '../../../base/text.ts';
 import { predates } from '../../../base/version.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { EXIT_CODE } from '../../io/exit-code.ts';
-import type { RunFlags } from '../../io/run-options.ts';
+import { listRunArguments, type RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
 
 /** The input that lets another build repeat the same run. */
@@ -21,7 +21,7 @@ export interface OtherBuildInput {
   /** A file, a link, or `-` for `stdin`. */
   readonly named: string;
   readonly stdin: string;
-  readonly choices: Pick<RunFlags, 'seed' | 'preset' | 'bug'>;
+  readonly choices: Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'bug'>;
 }
 
 export interface OtherBuildRun {
@@ -45,29 +45,15 @@ export async function runInOtherBuild(
   { named, stdin, choices }: OtherBuildInput,
   terminal: Terminal,
 ): Promise<OtherBuildRun | null> {
-  const { seed, preset, bug = [] } = choices;
   const launcher = await prepareOtherBuild(folder);
   const home = mkdtempSync(join(tmpdir(), 'zablab-'));
   try {
     const trace = join(home, 'trace.ndjson');
-    const flags = [
-      ...(seed === undefined ? [] : ['--seed', seed]),
-      ...(preset === undefined ? [] : ['--preset', preset]),
-      ...bug.flatMap((id) => ['--bug', id]),
-    ];
+    const words = ['run', named, '--json', '--trace', trace, ...listRunArguments(choices)];
+    const output = await runOtherCommand(launcher, words, stdin, terminal);
+    if (output === null) return null;
 
-    const child = spawn(process.execPath, [launcher, 'run', named, '--json', '--trace', trace, ...flags]);
-    child.stdin.on('error', () => undefined).end(stdin);
-    const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
-    while (child.exitCode === null && child.signalCode === null) {
-      if (await terminal.breathe()) child.kill('SIGKILL');
-      await Promise.race([ended, pause(INTERRUPT_POLL_MS)]);
-    }
-
-    const [stdout, stderr] = await ended;
-    if (child.killed) return null;
-
-    const status = child.exitCode;
+    const { status, stdout, stderr } = output;
     const events = existsSync(trace) ? readFileSync(trace, 'utf8').trimEnd().split('\n').slice(1) : [];
     if (status === EXIT_CODE.bug && events.length > 0) return { folder, events, violated: [], crashed: true };
 
@@ -81,6 +67,31 @@ export async function runInOtherBuild(
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
+}
+
+interface CommandOutput {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Returns null after Ctrl-C. */
+export async function runOtherCommand(
+  launcher: string,
+  words: readonly string[],
+  stdin: string,
+  terminal: Terminal,
+): Promise<CommandOutput | null> {
+  const child = spawn(process.execPath, [launcher, ...words]);
+  child.stdin.on('error', () => undefined).end(stdin);
+  const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+  while (child.exitCode === null && child.signalCode === null) {
+    if (await terminal.breathe()) child.kill('SIGKILL');
+    await Promise.race([ended, pause(INTERRUPT_POLL_MS)]);
+  }
+
+  const [stdout, stderr] = await ended;
+  return child.killed ? null : { status: child.exitCode, stdout, stderr };
 }
 
 /** The first version that has everything a comparison uses. */

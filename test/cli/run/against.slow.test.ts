@@ -1,0 +1,108 @@
+// The verdict on a change: `--against` for `run`, `hunt`, and `explain`.
+
+import { writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { compareChecks, compareMeasurements } from '../../../src/cli/run/against/compare.ts';
+import { changeJson } from '../../../src/cli/run/against/json.ts';
+import { CRASHED_RUN, type SideRun } from '../../../src/cli/run/against/side.ts';
+import { describeCredit } from '../../../src/search/effect/effect-text.ts';
+import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
+
+const scenarioWith = (servers: number) => `name: two acks
+ensemble: { servers: ${servers} }
+clients: [{ name: alice, servers: s4 }]
+check: [I-DUR, I-SPEC]
+script: [until: all serving, alice: create /k 0, isolate: s1, isolate: s2, { alice: set /k 1, expect: ok }]`;
+
+function save(name: string, text: string): string {
+  const file = join(newFolder(), name);
+  writeFileSync(file, text);
+  return file;
+}
+
+const twoAcks = () => ['--bug', save('two-acks.mjs', 'export const commits = (isQuorum, acks) => acks.length >= 2;')];
+
+test('two acks are durable with four servers but not with five, and each command opens its run', async () => {
+  const [four, five] = [save('4.yaml', scenarioWith(4)), save('5.yaml', scenarioWith(5))];
+  const words = ['run', four, ...twoAcks(), '--against', 'original'];
+  const { code, out } = await zablab([...words, five, '--json']);
+  const { checks } = changeJson.parse(JSON.parse(out));
+  expect(code).toBe(1);
+  expect(checks.map(({ verdict, file, name }) => `${verdict} ${basename(file, '.yaml')} ${name}`)).toEqual([
+    'now fails 5 I-DUR',
+    'departs from Zab 4 I-SPEC',
+    'departs from Zab 5 I-SPEC',
+    'now passes 4 alice: set /k 1 returns ok',
+  ]);
+
+  const open = async (row: number) => (await zablab(checks[row]!.command.split(' ').slice(1))).out;
+  expect(await open(0)).toContain('I-DUR');
+  expect(await open(3)).toMatch(/Your change: Yes[^]*Client alice sees something else/);
+  expect((await zablab(words)).code).toBe(0);
+});
+
+test("another checkout gets a built-in scenario's text, and an identical one can't be told apart", async () => {
+  const { code, out } = await zablab(['run', 'failures/stale-sync', '--against', '.']);
+  expect([code, out]).toEqual([0, expect.stringContaining("can't tell them apart")]);
+});
+
+test("a violation that the scenario expects now fails if the original doesn't have it", async () => {
+  const { code, out } = await zablab(['run', 'bugs/two-acks-suffice', ...twoAcks(), '--against', 'original']);
+  expect([code, out]).toEqual([1, expect.stringMatching(/now fails +I-DUR/)]);
+});
+
+test.for(['run', 'explain', 'hunt'])('%s refuses the original of no change', async (command) => {
+  expect(await zablab([command, 'failures/leader-crash', '--against', 'original'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('needs a change'),
+  });
+});
+
+const runWith = (fields: Partial<SideRun>): SideRun => ({ ...CRASHED_RUN, seed: '1', isCrashed: false, ...fields });
+
+test.for<[string, Partial<SideRun>, Partial<SideRun>, string[]]>([
+  ['a fix gets credit', { violated: ['I-SYNC'] }, {}, ['now passes']],
+  ['a failure on both sides is no difference', { unmet: ['a'] }, { unmet: ['a'] }, []],
+  ['a new failure may hide the old one', { violated: ['I-SYNC'] }, { unmet: ['a'] }, ['now fails']],
+  ['a crash fails', { unmet: ['a'] }, { isCrashed: true }, ['now fails']],
+  ["a fixed bug's lines don't count", {}, { missed: ['I-SYNC'], unmet: ['a'] }, ['no longer reproduces']],
+])('%s', ([, original, changed, verdicts]) => {
+  const rows = compareChecks([{ original: runWith(original), changed: runWith(changed) }]);
+  expect(rows.map(({ verdict }) => verdict)).toEqual(verdicts);
+});
+
+test.for<[string, number[]]>([
+  ['higher', [6, 7, 8]],
+  ['lower', [1, 2, 3]],
+  ['unclear', [4, 6, 7]],
+  ['same', [5, 5, 5]],
+])('a measurement is %s', ([verdict, values]) => {
+  const original = runWith({ measurements: { p50: 5 } });
+  const pairs = values.map((p50) => ({ original, changed: runWith({ measurements: { p50 } }) }));
+  expect(compareMeasurements(pairs, { p50: 'ms' })).toMatchObject([
+    { verdict, changed: { median: { value: values[1] } } },
+  ]);
+});
+
+const hunt = (...words: string[]) => zablab(['hunt', '--jobs', '1', '--no-shrink', ...words]);
+
+test.for(['1..3', '1001..1003', '50001..50003'])('a hunt for stale reads finds one in seeds %s', async (seeds) => {
+  const { out } = await hunt('--invariant', 'sync-reads', '--seeds', seeds, '--json');
+  expect(JSON.parse(out)).toMatchObject({ strategy: 'syncs', found: [{ property: 'I-SYNC' }] });
+});
+
+test('a hunt gives no credit if the original passes too', async () => {
+  const { code, out } = await hunt(...twoAcks(), '--against', 'original', '--invariant', 'I-LEAD', '--runs', '1');
+  expect([code, out]).toEqual([0, expect.stringMatching(/^Inconclusive: neither [^]*tell\s+them\s+apart/)]);
+  expect(describeCredit({ runs: 9, differed: 2, firstSeed: 4 }, ['I-SYNC'])).toBe(
+    'The original violates I-SYNC in 2 of 9 runs (first at seed 4), and your change in none.',
+  );
+});
+
+test('a hunt calls a broken rule of the specification a departure', async () => {
+  const four = save('four.yaml', 'name: four\nensemble: { servers: 4 }');
+  const { out } = await hunt(four, ...twoAcks(), '--against', 'original', '--runs', '1');
+  expect(out).toMatch(/^Your change departs from Zab's specification \(I-SPEC\)[^]*The original doesn't violate/);
+});
