@@ -5,7 +5,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasConnectedMajority } from '../../src/ensemble/health.ts';
 import { describeCell, describeHeadline, describeOtherCells } from '../../src/experiment/outages/answer.ts';
-import { defeatsMajority, listFailedRuns, summarizeCells, type MapCell } from '../../src/experiment/outages/cells.ts';
+import {
+  defeatsMajority,
+  listFailedRuns,
+  nameRun,
+  summarizeCells,
+  type MapCell,
+} from '../../src/experiment/outages/cells.ts';
 import { readLayout, withLayout } from '../../src/experiment/outages/layout.ts';
 import { parseOutageMap, type OutageMap } from '../../src/experiment/outages/map.ts';
 import { measureOutage } from '../../src/experiment/outages/measure.ts';
@@ -123,13 +129,37 @@ test('an isolated site is down, and the rest is not', () => {
   expect(cell).toMatchObject({ verdict: 'site-down', sitesDown: ['west'] });
 });
 
+test('the summary names a single fault that cuts off a site, and times the others', () => {
+  const map = only(ledBy(parse('sites: { a: [s1, s2], b: [s3] }\noutages: usual'), 's1'), 'a-b-cut', 's2-off');
+  expect(describeOtherCells(map, judge(map))).toBe(
+    "1 single fault stops no writes. If a-b is cut, clients in b can't reach the quorum.",
+  );
+});
+
+test("an observer that reaches a quorum can't lead it", () => {
+  const map = only(ledBy(parse('ensemble: { servers: 3, observers: 1 }\noutages: usual'), 's1'), 's1-s2-cut+s3-off');
+  const [outcome] = runMap(map).values();
+
+  expect(outcome).toMatchObject({ status: 'down', hasMajority: false, outageUs: 0 });
+});
+
+test('a run that takes too many events says so', () => {
+  const map = only(ledBy(parse('outages: power'), 's1'), 's2-off');
+  const key = { faults: ['s2-off'], leader: 's1', seed: '1' };
+  const { outcome } = measureOutage(openMapRun(map, key));
+
+  expect(listFailedRuns(map, new Map([[nameRun(key), { ...outcome, status: 'cut-short' }]]))).toEqual([
+    { key, reason: 'Took too many events to judge' },
+  ]);
+});
+
 test('a map that is cut short never says that a cell is safe', () => {
   const map = only(parse('outages: power'), 's1-off', 's1-off+s2-off');
   const cells = summarizeCells(map, runMap(only(ledBy(map, 's1'), 's1-off')));
 
   expect(cells.map(({ verdict }) => verdict)).toEqual(['untried', 'untried']);
   expect(describeHeadline(map, cells)).not.toMatch(/No (single|pair)/);
-  expect(describeOtherCells(cells)).toBe('Not judged, so not known to be safe: s1-off and s1-off+s2-off.');
+  expect(describeOtherCells(map, cells)).toBe('Not judged, so not known to be safe: s1-off and s1-off+s2-off.');
 });
 
 test('a script that fails leaves its cells unjudged', () => {

@@ -30,10 +30,11 @@ export function readBaseline(path: string): Baseline {
   } catch (error) {
     if (!(error instanceof Error)) throw error;
 
-    const why = error instanceof z.ZodError ? "it doesn't have a map's cells" : error.message;
+    const isOtherFile = error instanceof z.ZodError || error instanceof SyntaxError;
+    const why = isOtherFile ? "it doesn't have a map's cells" : error.message;
     throw new InputError(
       wholeFileLocation('--baseline'),
-      `can't read "${path}" (${why}). Make one with \`zablab run MAP --json > ${path}\`.`,
+      `can't read "${path}" (${why}). Make one with \`zablab run MAP --json > before.json\`.`,
     );
   }
 }

@@ -33,15 +33,16 @@ export async function executeMap(plan: MapPlan, flags: ExperimentFlags, terminal
   const runner = await openRunner(plan.jobs, flags, terminal);
   try {
     const results = await runCells(plan, runner, terminal);
-    const isComplete = listPendingRuns(plan.map, results).length === 0;
+    const hasAllRuns = listPendingRuns(plan.map, results).length === 0;
     const summarized = summarizeCells(plan.map, results);
-    const cells = isComplete ? await withCures(plan, summarized, runner, terminal) : summarized;
+    const cells = hasAllRuns ? await withCures(plan, summarized, runner, terminal) : summarized;
+    const hasAllCures = cells.filter(({ cures }) => cures !== null).length === listFindings(summarized).length;
 
     if (flags.plot !== undefined) {
       const output = { flag: '--plot', path: flags.plot, format: OUTPUT_FORMATS.plot };
       writeOutput(output, formatMapSvg(plan.map, cells), terminal);
     }
-    return { results, cells, isComplete, wallMs: performance.now() - start };
+    return { results, cells, isComplete: hasAllRuns && hasAllCures, wallMs: performance.now() - start };
   } finally {
     runner.forget();
     await runner.close();

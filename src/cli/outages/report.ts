@@ -6,6 +6,7 @@ import {
   describeCaveat,
   describeCell,
   describeCureTime,
+  describeDownRuns,
   describeFailedRuns,
   describeFindingRows,
   describeHeadline,
@@ -14,7 +15,7 @@ import {
   listFindings,
   type MapFinding,
 } from '../../experiment/outages/answer.ts';
-import { listFailedRuns, type MapCell } from '../../experiment/outages/cells.ts';
+import { defeatsMajority, listFailedRuns, type MapCell } from '../../experiment/outages/cells.ts';
 import { describeFaults } from '../../experiment/outages/labels.ts';
 import type { OutageMap } from '../../experiment/outages/map.ts';
 import type { MapRunKey } from '../../experiment/outages/run-text.ts';
@@ -39,7 +40,7 @@ export interface MapReport {
 }
 
 /** These keep the answer on one screen. The JSON has everything. */
-const SHOWN_MAX = { rows: 3, cures: 3, failures: 4 };
+const SHOWN_MAX = { rows: 3, failures: 4 };
 
 export async function runMapCommand(
   named: string,
@@ -84,7 +85,7 @@ export async function reportMap(
   const [only] = cells.length === 1 ? cells : [];
   const watched = (only ?? findings[0]?.example)?.example ?? null;
   const details = [
-    ...(only === undefined ? formatFindings(map, findings, cells) : formatCures(only)),
+    ...(only === undefined ? formatFindings(map, findings, cells) : formatOnlyCell(only)),
     describeCaveat(map),
     ...(watched === null ? [] : [`To watch it: npx zablab page ${pick(watched)}`]),
     `To see every pair: npx zablab page ${file}`,
@@ -94,6 +95,7 @@ export async function reportMap(
   const size = `${describeSize(cells)}, in ${pluralize(json.runs.length, 'run')}`;
   const headline = [
     `${map.name} (${describeLayout(map)}: ${size})`,
+    ...(json.complete ? [] : ['The map was interrupted, so these results are partial.']),
     only === undefined ? describeHeadline(map, cells) : formatExample(map, only),
     ...(json.worse?.length === 0 && json.complete ? ['No cell is worse than in the baseline.'] : []),
   ];
@@ -126,18 +128,22 @@ function formatFindings(map: OutageMap, findings: readonly MapFinding[], cells: 
     return ['', `${i + 1}. ${finding.title}:`, ...lines.map((line) => `   ${line}`)];
   });
 
-  return [...paragraphs, '', describeOtherCells(cells)];
+  return [...paragraphs, '', describeOtherCells(map, cells)];
+}
+
+function formatOnlyCell(cell: MapCell): string[] {
+  return defeatsMajority(cell) ? [describeDownRuns([cell]), ...formatCures(cell)] : [];
 }
 
 function formatExample(map: OutageMap, cell: MapCell): string {
-  const leader = cell.verdict === 'down' && cell.hasMajority ? ` while ${cell.example?.leader} leads` : '';
+  const leader = defeatsMajority(cell) ? ` while ${cell.example?.leader} leads` : '';
   return `If ${describeFaults(map, cell.faults)}${leader}: ${describeCell(map, cell)}`;
 }
 
 function formatCures({ cures }: MapCell): string[] {
   if (cures === null) return [];
 
-  const worked = cures.filter(({ outagesUs }) => outagesUs.length > 0).slice(0, SHOWN_MAX.cures);
+  const worked = cures.filter(({ outagesUs }) => outagesUs.length > 0);
   if (worked.length === 0) return ['No cure worked in that run.'];
   return [`Back after: ${joinWithOr(worked.map((cure) => `${cure.label} (${describeCureTime(cure)})`))}`];
 }

@@ -94,7 +94,7 @@ export function describeFindingRows(map: OutageMap, { cells }: MapFinding): stri
 }
 
 /** Counts only the runs of a cell's leaders under which it went down at all. */
-function describeDownRuns(cells: readonly MapCell[]): string {
+export function describeDownRuns(cells: readonly MapCell[]): string {
   const hit = cells.flatMap(({ leaders }) => leaders.filter(({ down }) => down > 0));
   const down = hit.reduce((sum, leader) => sum + leader.down, 0);
   const runs = hit.reduce((sum, leader) => sum + leader.runs, 0);
@@ -105,7 +105,7 @@ function describeDownRuns(cells: readonly MapCell[]): string {
 
 /** Says what happened in the cell's example. */
 export function describeCell(map: OutageMap, cell: MapCell): string {
-  const { verdict, cause, hasMajority, sitesDown } = cell;
+  const { verdict, cause, hasMajority } = cell;
   if (verdict === 'untried') return "Not all of this cell's runs have a result.";
   if (verdict === 'down' && !hasMajority) return 'No healthy majority is connected, so writes stop until a repair.';
   if (verdict === 'down') {
@@ -114,7 +114,7 @@ export function describeCell(map: OutageMap, cell: MapCell): string {
 
   const seconds = wholeSeconds(longestOutageUs(cell));
   const recovery = seconds === 0 ? 'The quorum is never lost.' : `Writes stop for at most ${seconds} s.`;
-  return verdict === 'up' ? recovery : `${recovery} But clients in ${joinWithAnd(sitesDown)} can't reach the quorum.`;
+  return verdict === 'up' ? recovery : `${recovery} But ${describeSitesDown(cell)}.`;
 }
 
 /** For example, "47 to 100 s", or "6 s, in only 1 of 5 tries". The cure must have worked at least once. */
@@ -124,24 +124,39 @@ export function describeCureTime({ outagesUs, tries }: Cure): string {
   return outagesUs.length === tries ? time : `${time}, in only ${outagesUs.length} of ${tries} tries`;
 }
 
-/** Counts the pairs that the headline leaves out, and names the cells without a verdict. */
-export function describeOtherCells(cells: readonly MapCell[]): string {
+/** Sums up the cells that the headline leaves out, and names those without a verdict. */
+export function describeOtherCells(map: OutageMap, cells: readonly MapCell[]): string {
+  const singles = cells.filter(({ faults }) => faults.length === 1);
   const pairs = cells.filter(({ faults }) => faults.length === 2);
   const withoutMajority = pairs.filter(({ verdict, hasMajority }) => verdict === 'down' && !hasMajority);
-  const siteDown = pairs.filter(({ verdict }) => verdict === 'site-down');
-  const up = pairs.filter(({ verdict }) => verdict === 'up');
-  const slowest = wholeSeconds(Math.max(0, ...up.map(longestOutageUs)));
-
-  const count = ({ length }: readonly MapCell[], one: string, many: string, rest: string): string[] =>
-    length === 0 ? [] : [`${pluralize(length, 'pair')} ${length === 1 ? one : many} ${rest}.`];
   const untried = cells.filter(isUntried).map(({ faults }) => faults.join('+'));
 
   return [
-    ...count(withoutMajority, 'leaves', 'leave', 'no connected majority'),
-    ...count(siteDown, 'stops', 'stop', "only some sites' clients"),
-    ...count(up, 'stops', 'stop', slowest === 0 ? 'no writes' : `writes for at most ${slowest} s`),
+    ...countCells(withoutMajority, 'pair', 'leave', 'no connected majority'),
+    ...countCells(pairs.filter(isSiteDown), 'pair', 'stop', "only some sites' clients"),
+    ...countRecoveries(pairs, 'pair'),
+    ...countRecoveries(singles, 'single fault'),
+    ...singles.filter(isSiteDown).map((cell) => `If ${describeFaults(map, cell.faults)}, ${describeSitesDown(cell)}.`),
     ...(untried.length === 0 ? [] : [`Not judged, so not known to be safe: ${joinFirstFew(untried)}.`]),
   ].join(' ');
+}
+
+function countRecoveries(cells: readonly MapCell[], noun: string): string[] {
+  const up = cells.filter(({ verdict }) => verdict === 'up');
+  const slowest = wholeSeconds(Math.max(0, ...up.map(longestOutageUs)));
+  return countCells(up, noun, 'stop', slowest === 0 ? 'no writes' : `writes for at most ${slowest} s`);
+}
+
+function countCells({ length }: readonly MapCell[], noun: string, verb: string, rest: string): string[] {
+  return length === 0 ? [] : [`${pluralize(length, noun)} ${verb}${length === 1 ? 's' : ''} ${rest}.`];
+}
+
+function isSiteDown({ verdict }: MapCell): boolean {
+  return verdict === 'site-down';
+}
+
+function describeSitesDown({ sitesDown }: MapCell): string {
+  return `clients in ${joinWithAnd(sitesDown)} can't reach the quorum`;
 }
 
 /** Returns a sentence and an example for each reason. */

@@ -34,7 +34,7 @@ export interface MapCell {
   readonly cures: readonly Cure[] | null;
 }
 
-/** A run in which an invariant was violated, a line failed, or Zablab itself did. */
+/** A run that violated an invariant, or that ended without a result. */
 export interface FailedRun {
   readonly key: MapRunKey;
   readonly reason: string;
@@ -72,6 +72,7 @@ export function listFailedRuns(map: OutageMap, results: MapResults): FailedRun[]
 
     const reasons = [
       ...result.unmet.slice(0, 1).map((line) => `A line failed: ${line}`),
+      ...(result.status === 'cut-short' ? ['Took too many events to judge'] : []),
       ...result.violated.map((id) => `${invariantLabel(id)} is violated`),
     ];
     return reasons.map((reason) => ({ key, reason }));

@@ -11,6 +11,8 @@ const ROW_HEIGHT = 24;
 const GAP = 2;
 const TEXT_BASELINE = 16;
 
+const HOW_TO_READ = "Each row's last cell is that fault alone. In a gap, one fault covers the other.";
+
 export function formatMapSvg(map: OutageMap, cells: readonly MapCell[]): string {
   const rows = arrangeGrid(map, cells).map((row, i) => ({ ...row, label: `${row.label} (${i + 1})` }));
   const left = Math.max(...rows.map(({ label }) => textWidth(label))) + 4 * GAP;
@@ -43,8 +45,8 @@ export function formatMapSvg(map: OutageMap, cells: readonly MapCell[]): string 
   const legend = MARK_LEGEND.map(({ mark, meaning }) => `${mark}: ${meaning}.`).join(' ');
   return formatSvg({
     title: map.name,
-    notes: [describeHeadline(map, cells), describeOtherCells(cells), describeCaveat(map)],
-    panels: [{ title: describeLayout(map), note: `${legend} Each row's last cell is that fault alone.`, plot }],
+    notes: [describeHeadline(map, cells), describeOtherCells(map, cells), describeCaveat(map)],
+    panels: [{ title: describeLayout(map), note: `${legend} ${HOW_TO_READ}`, plot }],
   });
 }
 

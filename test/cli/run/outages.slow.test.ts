@@ -67,6 +67,13 @@ test('only these changes make a cell worse', () => {
   expect(unchanged).toEqual(Array(4).fill(undefined));
 });
 
+test('one cell says how often it went down, and names every cure that worked', () => {
+  writeFileSync(join(folder, 'usual.yaml'), 'outages: usual');
+  expect(built('run', 'usual.yaml', '--set', 'faults=s1-s2-cut+s1-disk').out).toMatch(
+    /Down in 10 of 10 runs that s1 led\.\nBack after: repair s1's disk .* mend s1-s2 /,
+  );
+});
+
 test("one run's command to rerun it picks it again", async () => {
   const { out } = await zablab(['run', MAP, '--set', 'faults=s1-off', '--set', 'leader=s2']);
   expect(out).toMatch(/To rerun: .* --set faults=s1-off --set leader=s2 --seed 1 --preset 3\.9\.5/);
@@ -76,6 +83,7 @@ test.for([
   [['--set', 'faults=s1-of'], 's1-off'],
   [['--set', 'leader=s1'], 'Pick one with --set faults='],
   [['--baseline', 'package.json'], "doesn't have a map's cells"],
+  [['--baseline', MAP], 'cells). Make one with `zablab run MAP --json > before.json`'],
   [['--csv', 'x.csv'], "doesn't work for a map"],
 ] as const)('%s is refused', async ([flags, message]) => {
   const { code, err } = await zablab(['run', MAP, ...flags]);

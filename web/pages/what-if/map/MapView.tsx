@@ -63,7 +63,7 @@ export function MapView({ text, ...actions }: Props): ReactElement | null {
         <LayoutForm key={text} map={map} {...actions} />
       </div>
       <p className="muted">
-        {pending.length === 0 && describeOtherCells(cells)} {describeCaveat(map)}
+        {pending.length === 0 && describeOtherCells(map, cells)} {describeCaveat(map)}
       </p>
     </section>
   );
