@@ -35,7 +35,7 @@ test.for([
   ['vary: { it: [1] }', '3:9: $it is built in'],
   ['vary: { a: [] }', '3:9: "a" needs at least one value'],
   ['vary: { a: [1, 1] }', '3:16: a value of "a" appears twice'],
-  ['vary: { a: [[get /a, get /b]] }', '3:13: a value of "a" must be text, a number, or a list of names'],
+  ['vary: { a: [[get /a, get /b]] }', '3:13: a value of "a" must be text, a number, a script line, or a list'],
   ['vary: { a: [$b], b: [1] }', '3:13: a value of "a" can\'t use another variable'],
   ['vary: [a]', '3:7: "vary" must give each variable a list'],
   ['vary: { a: [1] }\nseed: $a', '4:7: "seed" can\'t be a variable'],
