@@ -63,7 +63,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.outage-grid [aria-pressed=true]').press('ArrowLeft');
     await details.getByRole('heading', { name: 'east-west is cut and s2 loses power' }).waitFor();
 
-    await page.getByRole('button', { name: 'Remove west' }).click();
+    await page.getByLabel('Name of site 3').fill('leader');
+    await page.getByRole('button', { name: 'Draw the map' }).click();
+    await page.getByRole('alert').filter({ hasText: 'a role has that name' }).waitFor();
+    await page.getByLabel('Voters in leader').fill('0');
+    await page.getByRole('button', { name: 'Draw the map' }).click();
+    await page.getByRole('alert').filter({ hasText: 'leader has no servers' }).waitFor();
+
+    await page.getByRole('button', { name: 'Remove leader' }).click();
     await page.getByLabel('Voters in east').fill('1');
     await page.getByRole('button', { name: 'Draw the map' }).click();
     await page.getByText(/6 pairs leave no connected majority/).waitFor();

@@ -40,6 +40,7 @@ export const LAYOUT_TEXT = {
   votersOf: (site: string): string => `Voters in ${site}`,
   observersOf: (site: string): string => `Observers in ${site}`,
   nameRule: 'A word that starts with a letter, and that no other site has',
+  empty: (site: string): string => `${site} has no servers. Give it one, or remove it.`,
   remove: (site: string): string => `Remove ${site}`,
   add: 'Add a site',
   newName: (number: number): string => `site${number}`,

@@ -1,9 +1,9 @@
 /** What if?: a ready-made map of outages, and the built-in experiments, each with an image of its stored results. */
-import { useEffect, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { StoredResults } from '../../../src/experiment/stored-results.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { Icon } from '../../browser/icons.tsx';
-import { builtInExperiments, openExperiment } from '../../run/open-experiment.ts';
+import { builtInExperiments } from '../../run/open-experiment.ts';
 import type { LibraryScenario } from '../../run/scenarios.ts';
 import { addressOf } from '../../store/route.ts';
 import { GALLERY_TEXT } from '../../text/what-if.ts';
@@ -12,7 +12,7 @@ import { openExperimentInEditor } from './draft.ts';
 import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
 import { MapView } from './map/MapView.tsx';
 import { READY_MAP } from './map/ready-map.ts';
-import { stopExperiment } from './run-experiment.ts';
+import { changeExperiment, stopExperiment } from './run-experiment.ts';
 import { ShareButton } from './ShareButton.tsx';
 import { findStoredResults } from './stored-results.ts';
 import { StoredPlot } from './StoredPlot.tsx';
@@ -23,6 +23,7 @@ const FIRST = ['failover', 'ensemble-size', 'three-sites', 'large-snapshot', 'ro
 const EVENTS_PER_SECOND = 100_000;
 
 export function GalleryPage(): ReactElement {
+  const [error, setError] = useState<string | null>(null);
   useEffect(stopExperiment, []);
   const rankOf = ({ id }: LibraryScenario): number => (FIRST.includes(id) ? FIRST.indexOf(id) : FIRST.length);
   return (
@@ -33,8 +34,8 @@ export function GalleryPage(): ReactElement {
       </div>
       <MapView
         text={READY_MAP.text}
-        error={null}
-        onChange={(edit) => void openExperiment(edit(READY_MAP.text))}
+        error={error}
+        onChange={(edit) => void changeExperiment(edit(READY_MAP.text), setError)}
         onEdit={() => void openExperimentInEditor(READY_MAP.text)}
       />
       <div className="gallery-head">

@@ -92,7 +92,7 @@ export async function loadExperiment(id: string): Promise<void> {
  * Runs an edited text under a new address, so Back undoes the edit. If it has an error, the results stay. Resolves to
  * whether it runs.
  */
-async function changeExperiment(text: string): Promise<boolean> {
+export async function changeExperiment(text: string, showError: (error: string) => void): Promise<boolean> {
   const request = ++requests;
   const { navigations } = getState();
   pendingText = text;
@@ -103,7 +103,7 @@ async function changeExperiment(text: string): Promise<boolean> {
   if (navigations !== getState().navigations) return false;
 
   if (typeof checked === 'string') {
-    store.set({ error: checked });
+    showError(checked);
     return false;
   }
 
@@ -115,7 +115,7 @@ async function changeExperiment(text: string): Promise<boolean> {
 /** Like `changeExperiment`, but the user's stored text follows the experiment to its new address. */
 export async function runEditedText(text: string): Promise<boolean> {
   const { id } = store.get();
-  const isRunning = await changeExperiment(text);
+  const isRunning = await changeExperiment(text, (error) => store.set({ error }));
   if (isRunning && id !== null) await markExperimentAsRun(id, text);
   return isRunning;
 }

@@ -26,6 +26,7 @@ export function LayoutForm({
   onEdit,
 }: LayoutActions & { readonly map: OutageMap }): ReactElement {
   const [rows, setRows] = useState(() => readLayout(map)?.map((site, key): Row => ({ ...site, key })) ?? null);
+  const [emptySite, setEmptySite] = useState<string | null>(null);
 
   if (rows === null) {
     return (
@@ -50,8 +51,13 @@ export function LayoutForm({
       voters: countOf('voters', i),
       observers: countOf('observers', i),
     }));
-    onChange((text) => withLayout(text, sites));
+    const empty = sites.find(({ voters, observers }) => voters + observers === 0);
+    setEmptySite(empty?.name ?? null);
+    if (empty === undefined) onChange((text) => withLayout(text, sites));
   };
+
+  // The fields have no use for the error's place in the text, or for its example.
+  const problem = emptySite === null ? error?.replace(/^scenario(?::\d+:\d+)?: |\n.*/gs, '') : TEXT.empty(emptySite);
 
   return (
     <form className="outage-layout" onSubmit={draw}>
@@ -79,9 +85,9 @@ export function LayoutForm({
           {TEXT.draw}
         </Button>
       </div>
-      {error !== null && (
+      {problem !== undefined && (
         <p className="error" role="alert">
-          {error.replace(/^scenario(?::\d+:\d+)?: /, '')}
+          {problem}
         </p>
       )}
       <p className="muted">
