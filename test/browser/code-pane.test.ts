@@ -63,6 +63,11 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Stop').click();
     await status(page, 'No bug in');
     await status(page, 'never lost its connection');
+
+    // A Stop that comes too late changes nothing.
+    await button(page, 'Stop').click({ force: true });
+    expect(await button(page, 'Find a bug').isEnabled()).toBe(true);
+    expect(await page.locator('.code-status').textContent()).toContain('No bug in');
   });
 
   test(

@@ -110,6 +110,12 @@ suite('browser', findChromium(), (chromium) => {
     expect(steps.y + steps.height).toBeLessThan(650);
     expect(await accessibilityViolations(page)).toEqual([]);
 
+    // A Stop that comes too late changes nothing.
+    await page.getByRole('button', { name: 'Grade', disabled: false }).waitFor();
+    await page.getByRole('button', { name: 'Stop', exact: true }).click({ force: true });
+    expect(await page.getByRole('button', { name: 'Grade' }).isEnabled()).toBe(true);
+    expect(await results.getByRole('list', { name: 'What happened' }).count()).toBe(1);
+
     await page.reload();
     await press('Grade');
     await results.getByText('The run that failed last time still fails').waitFor();

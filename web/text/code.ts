@@ -22,12 +22,11 @@ export const CODE_TEXT = {
   revert: 'Discard my changes',
   replay: 'Replay with my changes',
   find: 'Find a bug',
-  stop: 'Stop',
   searching: (runs: number, runsMax: number, walks: number) =>
     `Trying faults: ${formatCount(runs)} of ${formatCount(runsMax)} runs${walks === 0 ? '' : `, and ${pluralize(walks, 'walk')}`}.`,
   minimizing: 'Found a bug. Removing the faults that it doesn’t need…',
   nothingFound: (runs: number) =>
-    `No bug in ${pluralize(runs, 'run')}. That doesn’t prove that there’s none; press again for other faults.`,
+    `No bug in ${pluralize(runs, 'run')}. That doesn’t prove that there’s none. Search again to try other faults.`,
   found: (runs: number) => `Found a bug after ${pluralize(runs, 'run')}. This run shows it.`,
   replayed: (hasActions: boolean, verdict: keyof typeof VERDICTS) =>
     `Replayed${hasActions ? ' with the same faults' : ''}: ${VERDICTS[verdict]}`,

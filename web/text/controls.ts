@@ -1,5 +1,11 @@
 /** Text of the shared controls. */
-export const CONTROLS_TEXT = { close: 'Close', current: '(current)', more: 'More', moreTabs: 'More tabs' } as const;
+export const CONTROLS_TEXT = {
+  close: 'Close',
+  current: '(current)',
+  more: 'More',
+  moreTabs: 'More tabs',
+  stop: 'Stop',
+} as const;
 
 export const POPUP_FAILURE_TEXT = {
   title: 'Zablab couldn’t open this',

@@ -160,7 +160,6 @@ export const HUNT_TEXT = {
   afterScript: (name: string, scenario: string): string => `${name} in the scenario ${scenario}`,
   searchLonger: 'Search more seeds',
   searched: 'What the hunt searched',
-  stop: 'Stop',
   failed: (why: string): string => `The hunt failed: ${why}`,
   progress: 'Progress',
   runs: 'runs',

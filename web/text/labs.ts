@@ -17,7 +17,6 @@ export const LABS_TEXT = {
   editor: 'Your program',
   grade: 'Grade',
   grading: 'Grading your program…',
-  stop: 'Stop',
   open: 'Open',
   save: 'Save',
   handIn: (file: string): string => `To hand in your work, press Save and submit ${file}.`,

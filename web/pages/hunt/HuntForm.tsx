@@ -3,6 +3,7 @@ import { lazy, Suspense, useCallback, useEffect, useState, type ReactElement, ty
 import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { PROPERTY_IDS } from '../../../src/properties/catalog.ts';
 import { invariantLabel } from '../../../src/properties/names.ts';
+import { StartStopButtons } from '../../browser/ui/StartStopButtons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { pickFile } from '../../panes/editor/open-file.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
@@ -36,7 +37,7 @@ export function HuntForm(): ReactElement {
   const { problem, start } = useStart();
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (!isRunning) start();
+    start();
   };
 
   useEffect(() => {
@@ -63,15 +64,9 @@ export function HuntForm(): ReactElement {
           {target === 'scenario' && run !== null && <ScenarioFields run={run} />}
         </fieldset>
       )}
-      {/* With one button for both, a Stop that comes just too late would discard the results. */}
-      <div className="hunt-buttons">
-        <button type="submit" className="btn primary big" aria-disabled={isRunning}>
-          {isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
-        </button>
-        <button type="button" className="btn big" aria-disabled={!isRunning} onClick={isRunning ? stopHunt : undefined}>
-          {HUNT_TEXT.stop}
-        </button>
-      </div>
+      <StartStopButtons isPrimary isBig isRunning={isRunning} onStop={stopHunt}>
+        {isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
+      </StartStopButtons>
       {problem !== '' && (
         <p className="error" role="alert">
           {problem}

@@ -11,6 +11,7 @@ import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { loadProgram } from '../../store/saved-program.ts';
 import { saveSetting } from '../../store/saved-settings.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { StartStopButtons } from '../../browser/ui/StartStopButtons.tsx';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import { ProgramVersions } from '../../panes/editor/ProgramVersions.tsx';
@@ -103,9 +104,14 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
           {LABS_TEXT.save}
         </Button>
         {isProgramLab(lab) ? <LogButtons lab={lab} /> : <RunMenu lab={lab} />}
-        <Button variant="primary" onPress={() => (runs === null ? void gradeProgram(lab) : stopGrading())}>
-          {runs === null ? LABS_TEXT.grade : LABS_TEXT.stop}
-        </Button>
+        <StartStopButtons
+          isPrimary
+          isRunning={runs !== null}
+          onStart={() => void gradeProgram(lab)}
+          onStop={stopGrading}
+        >
+          {LABS_TEXT.grade}
+        </StartStopButtons>
       </div>
       <ProgramVersions program={programOf(lab)} />
       <EditorContainer mount={mount} />

@@ -2,7 +2,8 @@
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import { mainFileOf, type ProgramFiles } from '../../../src/programs/program.ts';
 import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
-import { Button } from '../../browser/ui/Button.tsx';
+import { Icon } from '../../browser/icons.tsx';
+import { StartStopButtons } from '../../browser/ui/StartStopButtons.tsx';
 import { useQuery } from '../../run/use-query.ts';
 import { useStepLine } from './step-line.ts';
 import { useStore } from '../../store/store.ts';
@@ -70,7 +71,7 @@ export function CodePane(): ReactElement {
           <MenuSeparator />
           <MenuItem icon="plus" label={CODE_TEXT.addFile} onAction={() => setAdding(true)} />
         </FileMenu>
-        <FindBugButton />
+        <FindBugButtons />
       </div>
       {isAdding && <NewFileForm taken={Object.keys(edited)} onClose={closeForm} />}
       <WaitingList marks={inFile} original={original} source={source} />
@@ -135,12 +136,12 @@ function WaitingList({ marks, original, source }: WaitingListProps): ReactElemen
   );
 }
 
-function FindBugButton(): ReactElement {
+function FindBugButtons(): ReactElement {
   const { search } = statusStore.use();
-  const isSearching = search !== null;
   return (
-    <Button icon={isSearching ? 'x' : 'find'} onPress={() => (isSearching ? search.giveUp() : void findBug())}>
-      {isSearching ? CODE_TEXT.stop : CODE_TEXT.find}
-    </Button>
+    <StartStopButtons isRunning={search !== null} onStart={() => void findBug()} onStop={() => search?.giveUp()}>
+      <Icon name="find" />
+      {CODE_TEXT.find}
+    </StartStopButtons>
   );
 }
