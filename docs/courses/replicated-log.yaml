@@ -13,6 +13,11 @@ parts:
       - lessons/04-who-gets-the-crown # Who becomes the leader?
       - lessons/05-two-crowns # Two leaders at once
       - lessons/07-lightning # Power loss and fsync
+  - title: Where Zab differs
+    stops:
+      - lessons/an-epoch-nobody-led # Discovery and new epochs
+      - lessons/on-two-disks # Synchronizing the followers
+      - raft # Zab beside Raft
   - title: The project
     stops:
       - lessons/why-not-paxos # Why not Paxos?

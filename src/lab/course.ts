@@ -46,7 +46,7 @@ export interface CoursePractice {
   readonly about: string;
 }
 
-export const COURSE_PAGES = ['warm-up', 'zab'] as const;
+export const COURSE_PAGES = ['warm-up', 'zab', 'raft'] as const;
 
 interface CoursePage {
   readonly kind: 'page';

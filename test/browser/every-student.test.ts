@@ -32,6 +32,7 @@ const TOUR: Readonly<Record<Exclude<SitePage, 'trace'>, readonly [id: string, se
   learn: ['one-week', '.course-part'],
   recap: ['', '.recap-argument'],
   zab: ['', '.zab-phases'],
+  raft: ['2&run=1&ms=3500', '.raft-runs'],
   practice: ['winners&n=1', '.practice-figure'],
   labs: ['', '.handout'],
   experiments: ['', '.gallery-cards'],

@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
   test("Learn, a lesson's end, Labs, and the recap follow an instructor's course", { tags: ['full'] }, async () => {
     const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, COURSE)];
     await page.goto(`${url}#learn`);
-    await page.getByText('0 of 4 lessons · 0 of 1 lab').waitFor();
+    await link(page, 'Start lesson 1').waitFor();
     expect((await cardTitles(page)).slice(1, 5)).toEqual([
       'Who becomes the leader?',
       'Why two out of three is enough',
@@ -138,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
       const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
       await page.goto(`${url}#learn`);
       await link(page, 'ZooKeeper in one week').click();
-      await page.getByText('0 of 8 lessons · 0 of 1 lab').waitFor();
+      await page.getByRole('heading', { name: 'ZooKeeper in one week', level: 1 }).waitFor();
       await page.getByRole('heading', { name: GUIDE_TEXT.own }).waitFor();
       await saveScreenshot(page, 'one-week');
 
@@ -155,7 +155,7 @@ suite('browser', findChromium(), (chromium) => {
 
       await link(page, 'Learn').click();
       await link(page, 'How ZooKeeper works').click();
-      await page.getByText('0 of 23 lessons · 0 of 8 labs').waitFor();
+      await page.getByRole('heading', { name: 'How ZooKeeper works', level: 1 }).waitFor();
     },
   );
 });

@@ -110,7 +110,15 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
     },
     '.course-opening',
   ],
-  ['learn', '#learn', (page) => page.getByRole('link', { name: 'Close the demo' }).dispatchEvent('click')],
+  ['learn', '#learn', (page) => page.getByRole('link', { name: 'Start lesson 1' }).waitFor()],
+  [
+    'raft',
+    '#raft=2',
+    async (page) => {
+      await page.getByRole('button', { name: /^In ZooKeeper/ }).click();
+      await page.getByText('Both outcomes are correct.').waitFor();
+    },
+  ],
   [
     'lecture',
     '#s=failures/leader-crash',

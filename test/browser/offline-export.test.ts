@@ -41,6 +41,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await picture.getAttribute('src')).toMatch(/^data:image/);
     await picture.evaluate((image: HTMLImageElement) => image.decode());
     await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
+    await page.getByRole('link', { name: /^Appointing a master/ }).click();
     const demo = page.frameLocator('.course-opening iframe');
     await demo.getByRole('button', { name: /^master\d, active/ }).waitFor();
     await page.close();

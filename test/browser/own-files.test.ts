@@ -27,7 +27,13 @@ suite('browser', findChromium(), (chromium) => {
       navigator.storage.persist = () => Promise.resolve(((document.documentElement.dataset['persists'] = 'yes'), true));
     });
     await page.goto(`${bench.address}#learn`);
-    await page.getByText(/^0 of \d+ lessons/).waitFor();
+    await page.getByRole('button', { name: WORK_FILE_TEXT.open }).waitFor();
+    expect(
+      await page
+        .getByText(/^\d+ of \d+ lessons/)
+        .or(page.getByText(WORK_FILE_TEXT.save))
+        .count(),
+    ).toBe(0);
     expect(await page.locator('html[data-persists]').count()).toBe(0);
 
     const kept = readFileSync('test/kept/work-file-0.17.0.json', 'utf8');

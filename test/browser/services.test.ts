@@ -13,11 +13,12 @@ suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
   test(
-    'Learn opens with the services, and the first one’s fault is on a laptop’s first screen',
+    'one click on Learn opens a service, whose fault is on a laptop’s first screen',
     { tags: ['full'] },
     async () => {
       const page = await open('#learn', LAPTOP);
       const links = page.getByRole('navigation', { name: SERVICES_TEXT.page }).getByRole('link');
+      await links.first().click();
       const demo = page.frameLocator('.course-opening iframe');
       const kill = demo.getByRole('button', { name: 'Kill the active master' });
       for (const box of [

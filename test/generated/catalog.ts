@@ -21,6 +21,7 @@ import { lessonCards } from './lesson-cards.ts';
 import { readMeasurements } from './measurements.ts';
 import { outagePlot, sequenceDiagram } from './pictures.ts';
 import { lineTypes, nameTypes, scenarioTypes, verbTypes } from './published-types.ts';
+import { raftRecordings } from './raft/recordings.ts';
 import { readmeWithFigures } from './readme.ts';
 import { READY_MAP_FILE, readyMap } from './ready-map.ts';
 import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
@@ -70,6 +71,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
 export const SLOW_FILES: Readonly<Record<string, Generator>> = {
   'web/pages/bugs/featured.generated.json': featuredBugs,
   'web/pages/learn/cards.generated.json': lessonCards,
+  'web/pages/raft/runs.generated.json': raftRecordings,
   'src/search/effect/rule-scenarios.generated.json': json(scenariosByRule),
   [ZAB_BUGS_FILE]: json(bugsByCondition),
   ...Object.fromEntries(EXPERIMENT_NAMES.map((name) => [resultsPath(name), () => experimentResults(name)])),

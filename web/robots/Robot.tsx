@@ -54,17 +54,7 @@ export function RobotFigure(props: Props): ReactElement {
       data-power={power}
       style={{ left: at.x - (width ?? 0) / 2, top: at.y, width }}
     >
-      <div
-        className={
-          isLeader ? 'robot-head crowned' : props.isProspective === true ? 'robot-head prospective' : 'robot-head'
-        }
-      >
-        <svg viewBox="0 0 36 22" aria-hidden="true">
-          <path d="M3 21L0 4l10 7L18 0l8 11 10-7-3 17z" />
-        </svg>
-        <i style={{ translate: gaze }} />
-        <i style={{ translate: gaze }} />
-      </div>
+      <RobotHead isLeader={isLeader} isProspective={props.isProspective === true} gaze={gaze} />
       {sign !== null && <div className="robot-sign">{sign}</div>}
       <div className="robot-body">{children}</div>
       <p className="robot-caption">
@@ -76,6 +66,25 @@ export function RobotFigure(props: Props): ReactElement {
         </p>
       ))}
       {button !== undefined && <button type="button" {...button} className="figure-button" />}
+    </div>
+  );
+}
+
+interface HeadProps {
+  readonly isLeader: boolean;
+  readonly isProspective: boolean;
+  /** How far its eyes are moved, as a CSS `translate`. */
+  readonly gaze?: string;
+}
+
+export function RobotHead({ isLeader, isProspective, gaze }: HeadProps): ReactElement {
+  return (
+    <div className={isLeader ? 'robot-head crowned' : isProspective ? 'robot-head prospective' : 'robot-head'}>
+      <svg viewBox="0 0 36 22" aria-hidden="true">
+        <path d="M3 21L0 4l10 7L18 0l8 11 10-7-3 17z" />
+      </svg>
+      <i style={{ translate: gaze }} />
+      <i style={{ translate: gaze }} />
     </div>
   );
 }

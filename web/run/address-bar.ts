@@ -47,6 +47,13 @@ export function enterPage(fragment: string): void {
   readFragment();
 }
 
+/** Moves the shown page's address on without a history entry, unless the user has just entered another link. */
+export function replacePageAddress(fragment: string): void {
+  if (location.hash !== lastFragment) return;
+  history.replaceState(history.state, '', fragment);
+  readFragment();
+}
+
 /** Whether the fragment is the last one written for the open run. */
 export function isOpenRunFragment(fragment: string): boolean {
   return getState().run !== null && fragment === runFragment;

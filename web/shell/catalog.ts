@@ -48,6 +48,8 @@ export const PAGE_COMPONENTS: Readonly<
 
   zab: lazyWithPreload(async () => (await withLibrary(import('../pages/zab/ZabPage.tsx'))).ZabPage),
 
+  raft: lazyWithPreload(async () => (await import('../pages/raft/RaftPage.tsx')).RaftPage),
+
   practice: lazyWithPreload(async () => (await import('../pages/practice/PracticePage.tsx')).PracticePage),
 
   lesson: lazyWithPreload(async () => (await withLibrary(import('./lesson/LessonScreen.tsx'))).LessonScreen),

@@ -6,6 +6,7 @@ export type PageName =
   | 'learn'
   | 'recap'
   | 'zab'
+  | 'raft'
   | 'practice'
   | 'labs'
   | 'experiments'
@@ -21,7 +22,7 @@ export type SitePage = Exclude<PageName, 'workbench' | 'compare'>;
 
 export interface Route {
   readonly page: PageName;
-  /** What the page shows, such as a bug or a document. Empty for the page itself. Practice's has several fields. */
+  /** What the page shows, such as a bug or a document. Empty for the page itself. Some have several fields. */
   readonly id: string;
 }
 
@@ -37,6 +38,7 @@ const PAGE_SLUGS: readonly (readonly [string, SitePage])[] = [
   ['lessons', 'learn'],
   ['recap', 'recap'],
   ['zab', 'zab'],
+  ['raft', 'raft'],
   ['practice', 'practice'],
   ['labs', 'labs'],
   ['what-if', 'experiments'],
@@ -52,10 +54,13 @@ const PAGE_SLUGS: readonly (readonly [string, SitePage])[] = [
   ['hunts', 'hunt'],
 ];
 
+/** These pages read the fields that follow their ID, as in `#raft=2&run=4`. */
+const hasFields = (page?: SitePage): page is 'practice' | 'raft' => page === 'practice' || page === 'raft';
+
 export function addressOf(page: SitePage, id = ''): string {
   const word = PAGE_SLUGS.find(([, each]) => each === page)?.[0] ?? page;
   if (id === '') return `#${word}`;
-  return `#${word}=${page === 'practice' ? id : encodeURIComponent(id).replaceAll('%2F', '/')}`;
+  return `#${word}=${hasFields(page) ? id : encodeURIComponent(id).replaceAll('%2F', '/')}`;
 }
 
 /** The file, relative to the site, that gives a link to this bug a preview and then opens its page. */
@@ -67,7 +72,7 @@ export function bugPreviewPath(id: string): string {
 export function routeOf(fragment: string): Route | null {
   const [first, ...others] = new URLSearchParams(fragment.slice(1));
   const page = PAGE_SLUGS.find(([word]) => word === first?.[0])?.[1];
-  if (page === 'practice') return { page, id: fragment.slice('#practice='.length) };
+  if (hasFields(page)) return { page, id: fragment.slice(`#${page}=`.length) };
   return page === undefined || others.length > 0 ? null : { page, id: first?.[1] ?? '' };
 }
 

@@ -213,6 +213,7 @@ export const HOME_TEXT = {
   below:
     '**This is a simulation of ZooKeeper,** down to its elections, logs, and real bugs. Open it in the workbench to see inside, or drop a server log here to analyze it.',
   toCourse: 'Continue the course',
+  toRaft: 'Know Raft?',
   toServices: 'See what ZooKeeper is for',
   write: {
     headline: 'What should they remember?',

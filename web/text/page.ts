@@ -11,6 +11,7 @@ export const SITE_TEXT = {
   learn: 'Learn',
   recap: 'Recap',
   zab: 'Zab on one page',
+  raft: 'Zab beside Raft',
   practice: 'Practice',
   labs: 'Labs',
   workbench: 'Workbench',

@@ -17,7 +17,7 @@ export interface Service {
 }
 
 export const SERVICES_TEXT = {
-  title: 'First, what is it for?',
+  title: 'What is it for? Try a live demo',
   terms:
     'ZooKeeper keeps a tree of small entries, called znodes. An ephemeral one (◇) is deleted when its owner goes silent and its session expires. A watch tells a process about a change.',
   close: 'Close the demo',

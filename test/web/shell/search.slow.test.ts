@@ -68,6 +68,7 @@ test.for([
   ['Chubby', 'recap#chubby'],
   ['two-phase commit', 'recap#two-phase-commit'],
   ['Zab on one page', 'zab'],
+  ['Know Raft?', 'raft'],
   ['pitfalls', 'learn#pitfalls'],
   ['practice problems', 'practice'],
   ['what consistency model does ZooKeeper provide', 'recap#what-clients-can-rely-on'],

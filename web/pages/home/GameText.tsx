@@ -89,7 +89,10 @@ function IntroText({ friend }: { readonly friend: readonly DataLossAttempt[] }):
       </p>
       {friend.length === 0 ? (
         <p className="front-fine">
-          <RichText text={HOME_TEXT.below} />
+          <RichText text={HOME_TEXT.below} />{' '}
+          <a className="link" href={addressOf('raft')}>
+            {HOME_TEXT.toRaft}
+          </a>
         </p>
       ) : (
         <div className="front-friend">

@@ -3,6 +3,7 @@ import { useEffect, type ReactElement } from 'react';
 import { isLab, isLesson, labsOf, lessonNumber, lessonsOf, tasksOf, type Course } from '../../../src/lab/course.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { isInLab, readProgress, type CourseProgress } from '../../store/course.ts';
+import { hasWork } from '../../store/has-work.ts';
 import { isLabFinished } from '../../store/lab-scores.ts';
 import { addressOf } from '../../store/route.ts';
 import { workStore } from '../../store/saved-work.ts';
@@ -29,7 +30,6 @@ export function LearnPage(): ReactElement {
   const course = currentCourse(wanted);
   const progress = readProgress(course);
   const hasServices = course.hasExtras || (offersServices() && SERVICES.some(({ id }) => id === wanted));
-  const isNewReader = progress.finished.length === 0 && progress.bookmarks.length === 0;
 
   return (
     <div className="site-page" ref={page}>
@@ -41,7 +41,7 @@ export function LearnPage(): ReactElement {
         </div>
         {tasksOf(course).length > 0 && <ProgressSummary course={course} progress={progress} />}
       </div>
-      {hasServices && <CourseOpening isNewReader={isNewReader} />}
+      {hasServices && <CourseOpening />}
       {course.parts.map(({ title, stops }, part) => (
         <section key={`${part} ${title}`} className="course-part">
           <h2>
@@ -69,6 +69,7 @@ function CourseLinks({ course }: { readonly course: Course }): ReactElement {
       <a className="link" href={addressOf('practice')}>
         <b>{PRACTICE_TEXT.offer}</b>
       </a>
+      <WorkFileButtons />
       {others.length > 0 && <span className="muted">{LEARN_TEXT.otherCourses}</span>}
       {others.map(([name, { title }]) => (
         <a key={name} className="link" href={addressOf('learn', name)}>
@@ -98,16 +99,24 @@ function ProgressSummary({
 
   return (
     <div className="course-progress">
-      <b className="small">{counts.join(' · ')}</b>
-      <ProgressBar
-        filled={tasksOf(course).map((task) =>
-          isLesson(task) ? finished.includes(task.id) : finishedLabs.includes(task),
-        )}
-      />
+      {hasWork() && (
+        <>
+          <b className="small">{counts.join(' · ')}</b>
+          <ProgressBar
+            filled={tasksOf(course).map((task) =>
+              isLesson(task) ? finished.includes(task.id) : finishedLabs.includes(task),
+            )}
+          />
+        </>
+      )}
       <a className="btn big primary" href={resume.address}>
         {resume.label} <Icon name="arrow" />
       </a>
-      <WorkFileButtons />
+      {course.hasExtras && (
+        <a className="btn big" href={addressOf('raft')}>
+          {LEARN_TEXT.toRaft} <Icon name="arrow" />
+        </a>
+      )}
     </div>
   );
 }

@@ -2,18 +2,17 @@
  * The course opens with what ZooKeeper is for: seven services, each with a live application. It plays in an embed, so
  * the reader's open run stays as it is.
  */
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement } from 'react';
 import { embedAddress } from '../../store/embed.ts';
 import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { SERVICES, SERVICES_TEXT, type Service } from '../../text/services.ts';
 import './opening.css';
 
-/** The address chooses the service. Without one, only a new reader gets the first. */
-export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }): ReactElement {
-  const [opensFirst, setOpensFirst] = useState(isNewReader);
+/** The address chooses the service. Without one, the demo stays closed, so that the lessons are in view. */
+export function CourseOpening(): ReactElement {
   const wanted = useStore(({ route }) => route.id);
-  const shown = SERVICES.find(({ id }) => id === wanted) ?? (opensFirst ? SERVICES[0] : null);
+  const shown = SERVICES.find(({ id }) => id === wanted) ?? null;
 
   return (
     <section className="course-opening" data-open={shown !== null || undefined}>
@@ -30,18 +29,12 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
         </ul>
         {shown !== null && <p className="opening-terms">{SERVICES_TEXT.terms}</p>}
       </nav>
-      {shown !== null && <Demonstration service={shown} onClose={() => setOpensFirst(false)} />}
+      {shown !== null && <Demonstration service={shown} />}
     </section>
   );
 }
 
-function Demonstration({
-  service,
-  onClose,
-}: {
-  readonly service: Service;
-  readonly onClose: () => void;
-}): ReactElement {
+function Demonstration({ service }: { readonly service: Service }): ReactElement {
   const { id, title, answer, task, scenario, fault, event } = service;
   // An embed reads the theme when it loads.
   const theme = useStore((state) => state.theme);
@@ -49,10 +42,9 @@ function Demonstration({
 
   // On a phone, the chosen service would otherwise open below the window.
   const box = useRef<HTMLDivElement>(null);
-  const wanted = useStore(({ route }) => route.id);
   useEffect(() => {
-    if (wanted === id) box.current?.scrollIntoView({ block: 'nearest' });
-  }, [wanted, id]);
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, [id]); // oxlint-disable-line react/exhaustive-effect-dependencies
 
   return (
     <>
@@ -67,7 +59,7 @@ function Demonstration({
         <a className="link" href={`#s=${scenario}`}>
           {SERVICES_TEXT.open}
         </a>
-        <a className="link" href={addressOf('learn')} onClick={onClose}>
+        <a className="link" href={addressOf('learn')}>
           {SERVICES_TEXT.close}
         </a>
       </p>

@@ -1,17 +1,20 @@
 /** Takes the reader's progress, lab code, and drafts to another browser. */
 import type { ReactElement } from 'react';
+import { hasWork } from '../../store/has-work.ts';
 import { WORK_FILE_TEXT } from '../../text/work-file.ts';
 
 export function WorkFileButtons(): ReactElement {
   return (
-    <p className="course-work small">
-      <button type="button" className="link" onClick={() => void saveWorkFile()}>
-        {WORK_FILE_TEXT.save}
-      </button>
+    <>
+      {hasWork() && (
+        <button type="button" className="link" onClick={() => void saveWorkFile()}>
+          {WORK_FILE_TEXT.save}
+        </button>
+      )}
       <button type="button" className="link" onClick={() => void pickWorkFile()}>
         {WORK_FILE_TEXT.open}
       </button>
-    </p>
+    </>
   );
 }
 

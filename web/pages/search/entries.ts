@@ -20,6 +20,7 @@ import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
 import {
   listPitfallEntries,
   listPracticeEntries,
+  listRaftEntries,
   listRecapEntries,
   listServiceEntries,
   listZabEntries,
@@ -58,6 +59,7 @@ export function listEntries(): SearchEntry[] {
     ...listPitfallEntries(),
     ...listRecapEntries(),
     ...listZabEntries(),
+    ...listRaftEntries(),
     ...listPracticeEntries(),
   ];
   return entries.map((entry, i) => {

@@ -1,6 +1,6 @@
 /**
- * The search's entries for what sums up the course: the seven services, the pitfalls, the recap, Zab on one page, and
- * Practice.
+ * The search's entries for what sums up the course: the seven services, the pitfalls, the recap, Zab on one page, Zab
+ * beside Raft, and Practice.
  */
 import { KIND_SUMMARIES } from '../../../src/practice/kinds.ts';
 import { PROBLEM_KINDS } from '../../../src/scenario/problem-kinds.ts';
@@ -9,18 +9,20 @@ import { PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
 import { isLeftOut, offersServices } from '../../store/site-course.ts';
 import { PITFALLS_TEXT } from '../../text/learn.ts';
 import { PRACTICE_TEXT } from '../../text/practice.ts';
+import { RAFT_TEXT } from '../../text/raft.ts';
 import { RECAP_SECTIONS, RECAP_TEXT } from '../../text/recap.ts';
 import { SERVICES, SERVICES_TEXT } from '../../text/services.ts';
 import { ZAB_TEXT } from '../../text/zab.ts';
 import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
 import { placeName } from './places.ts';
 
-type Overview = 'learn' | 'recap' | 'zab' | 'practice';
+type Overview = 'learn' | 'recap' | 'zab' | 'raft' | 'practice';
 
 const TITLES: Readonly<Record<Overview, string>> = {
   learn: SERVICES_TEXT.page,
   recap: RECAP_TEXT.title,
   zab: ZAB_TEXT.title,
+  raft: RAFT_TEXT.title,
   practice: PRACTICE_TEXT.title,
 };
 
@@ -74,6 +76,10 @@ export function listZabEntries(): SearchEntry[] {
       kind: 'definition',
     })),
   ];
+}
+
+export function listRaftEntries(): SearchEntry[] {
+  return [makeEntry('raft', '', RAFT_TEXT.title, RAFT_TEXT.about)];
 }
 
 export function listPracticeEntries(): SearchEntry[] {

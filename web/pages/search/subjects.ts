@@ -94,6 +94,7 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'recap#cap': 'CAP theorem, consistency, availability, partition tolerance, CP, AP',
   'recap#failure-model': 'Byzantine, malicious, crash-recovery, assumptions, asynchronous',
   practice: 'practice problems, exercises, quiz, exam questions, drill, test yourself',
+  raft: 'know Raft, Zab versus Raft, compare, etcd, ReadIndex',
   zab: 'protocol, algorithm, pseudocode, rules, phases, steps',
   'zab#the-paper-s-six-properties': 'guarantees of Zab, safety, correctness, atomic broadcast',
   'lessons/01-the-machine-in-both-pairs': 'quorum, majority, fault tolerance, replication, servers down',

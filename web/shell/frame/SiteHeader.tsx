@@ -20,6 +20,7 @@ import { BugMenuItems } from '../run-bar/BugSwitch.tsx';
 const PARENTS: Partial<Record<PageName, PageName>> = {
   recap: 'learn',
   zab: 'learn',
+  raft: 'learn',
   practice: 'learn',
   experiment: 'experiments',
   bug: 'bugs',
