@@ -155,6 +155,16 @@ test("a worker's failure is reported without the exception's name", async () => 
   expect(huntStore.get().problem).toBe('nobody is there');
 });
 
+test.for([
+  ['thorough', 'syncs'],
+  ['dense', 'dense'],
+] as const)('a %s hunt for stale reads uses the strategy %s', async ([chosen, strategy]) => {
+  chooseTarget('bug', { strategy: chosen, property: 'I-SYNC', last: '40' });
+  await submitHuntForm();
+  await isOver();
+  expect(huntStore.get().order?.settings).toMatchObject({ strategy, properties: ['I-SYNC'] });
+});
+
 test("a release's hunt has nothing on from the known bug's, and a longer search gets new seeds", async () => {
   huntFormStore.set({ strategy: 'dense', property: 'I-LOSS', first: '5' });
   chooseTarget('release', { release: '3.9.5', last: '40' });

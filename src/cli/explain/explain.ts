@@ -15,6 +15,7 @@ import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
 import {
   differenceReport,
   differenceText,
+  divergenceLines,
   type DifferenceLevel,
   type DifferenceReport,
 } from '../../explain/divergence/report.ts';
@@ -229,7 +230,13 @@ function analyzeAgainstOriginal(
 
   const level = isDetailed(flags) ? 'detail' : 'rule';
   const analysis = analyzeAgainstFix(scenario, options, original, level, WITH_AND_WITHOUT);
-  return withClientDifference(analysis, scenario, options, original, WITH_AND_WITHOUT);
+  const { difference } = analysis.found;
+
+  // Equal outcomes alone would hide that the runs differ. The detailed level says where already.
+  const divergence =
+    difference && level === 'rule' ? `${divergenceLines(difference, WITH_AND_WITHOUT).join('\n')}\n` : '';
+  const text = divergence + analysis.text;
+  return withClientDifference({ ...analysis, text }, scenario, options, original, WITH_AND_WITHOUT);
 }
 
 /** A run without a violation has no steps that would show the bug's effect on clients. */

@@ -28,12 +28,11 @@ export function changedRunLines(json: HuntJson, request: HuntRequest, { columns 
       : commandLines('To see a changed run:', savingCommand(json, seed, request));
   }
 
-  const { firstEvent, change } = changedRun;
-  const difference = differenceLines(changedRun.difference, CHANGE_LABELS[change]);
+  const { firstEvent } = changedRun;
+  const difference = differenceLines(changedRun.difference, CHANGE_LABELS);
   if (request.quiet === true) return difference;
 
-  const origin =
-    firstEvent === undefined ? [] : differenceLines(firstEvent, CHANGE_LABELS[change], FIRST_EVENT_HEADLINE);
+  const origin = firstEvent === undefined ? [] : differenceLines(firstEvent, CHANGE_LABELS, FIRST_EVENT_HEADLINE);
   const nextStep =
     request.out === undefined
       ? commandLines('To save it for `zablab explain`:', savingCommand(json, changedRun.seed, request))

@@ -221,7 +221,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
       skipped === null ? [] : [{ ...whole, name: `${name}: ${subject}`, seconds: 0, skipped }];
     return [
       json.complete ? whole : { ...whole, skipped: partialResultsText(json) },
-      ...skippedCases("the change's effect", describeMissingEffect(json)),
+      ...skippedCases("the change's effect", describeMissingCredit(json) ?? describeMissingEffect(json)),
       ...skippedCases('this build', describeOtherBuilds(json)),
     ];
   }
@@ -277,9 +277,8 @@ function emptyResultText(json: HuntJson, { colors }: Terminal): string {
     );
   }
 
-  const fixed = json.against?.fixed;
-  const credit = fixed === undefined ? '' : describeCredit(fixed, json.properties.map(invariantLabel));
-  if (fixed?.differed === 0 && json.properties.length > 0) return colors.yellow(credit);
+  const missingCredit = describeMissingCredit(json);
+  if (missingCredit !== null) return colors.yellow(missingCredit);
 
   const missingEffect = describeMissingEffect(json);
   if (missingEffect !== null) return colors.yellow(`${escapeControlChars(missingEffect)}.`);
@@ -287,8 +286,15 @@ function emptyResultText(json: HuntJson, { colors }: Terminal): string {
     return colors.yellow('Inconclusive: no violations were found, but see the warnings below.');
   }
 
-  const isCredited = fixed !== undefined && fixed.differed > 0;
-  return colors.green(isCredited ? `No violations found. ${credit}` : 'No violations found.');
+  const fixed = json.against?.fixed;
+  if (fixed === undefined || fixed.differed === 0) return colors.green('No violations found.');
+  return colors.green(`No violations found. ${describeCredit(fixed, json.properties.map(invariantLabel))}`);
+}
+
+/** A hunt for chosen invariants shows no fix unless the original violates one. */
+function describeMissingCredit({ against, properties }: HuntJson): string | null {
+  const fixed = against?.fixed;
+  return fixed?.differed === 0 && properties.length > 0 ? describeCredit(fixed, properties.map(invariantLabel)) : null;
 }
 
 /** Chunks that an earlier version saved don't say which assertions they reached. */

@@ -43,11 +43,11 @@ function adviceForEdit({ preset, mutations }: HuntJson, request: HuntRequest): s
   const { against } = request;
   if (against !== undefined && hashOfBundle(against) === hashOfBundle(packageFolder)) {
     return [
-      `The checkout in ${against} has the same code as this one. If you've committed your edit, check out an earlier commit there.`,
+      `The checkout in ${against} has the same code as this one. If you've committed your change, check out an earlier commit there.`,
     ];
   }
   return [
-    'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
+    'Write a scenario that reaches your change, or pick one from `zablab list scenarios`, and hunt from it:',
     `${commandLine('SCENARIO', preset, mutations)} ${againstFlag(request)}`,
   ];
 }

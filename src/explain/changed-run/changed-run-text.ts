@@ -16,10 +16,7 @@ export interface DifferenceRow {
 
 type RunLabels = readonly [changed: string, unchanged: string];
 
-export const CHANGE_LABELS: Readonly<Record<ChangedRun['change'], RunLabels>> = {
-  edit: ['With your edit', 'Without it'],
-  rules: ['With your change', 'Without it'],
-};
+export const CHANGE_LABELS: RunLabels = ['With your change', 'Without it'];
 
 export const NOT_REPRODUCED_TEXT =
   "The hunt replayed some of the affected runs with and without your change, and found no difference in their events or in clients' results.";

@@ -216,11 +216,14 @@ function changeLines(name: string): string[] {
   ];
 }
 
+export function divergenceLines({ event, atUs, what }: DifferenceReport, sides: SideNames): string[] {
+  const time = shortTimeText(atUs);
+  return [WORDS.shared(event, sides), what === 'event' ? WORDS.event(event, time) : WORDS.state(event, time)];
+}
+
 function detailLines(first: DifferenceReport, decisive: DifferenceReport | null, sides: SideNames): string[] {
-  const time = shortTimeText(first.atUs);
   return [
-    WORDS.shared(first.event, sides),
-    first.what === 'event' ? WORDS.event(first.event, time) : WORDS.state(first.event, time),
+    ...divergenceLines(first, sides),
     ...(decisive === null
       ? []
       : [

@@ -36,7 +36,7 @@ test(
     const out = newFolder();
     const shown = await hunt('--against', folder, '--runs', '1', '--out', out);
     expect(shown.code).toBe(0);
-    expect(shown.out).toMatch(/With your edit .* with \S*numChildren 0\n {2}Without it .* with \S*numChildren 1\n/);
+    expect(shown.out).toMatch(/With your change .* with \S*numChildren 0\n {2}Without it .* with \S*numChildren 1\n/);
 
     const { changedRun } = await jsonOf('--merge', out);
     expect(changedRun).toMatchObject({

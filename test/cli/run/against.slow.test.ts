@@ -1,6 +1,6 @@
 // The verdict on a change: `--against` for `run`, `hunt`, and `explain`.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compareChecks, compareMeasurements } from '../../../src/cli/run/against/compare.ts';
@@ -40,7 +40,17 @@ test('two acks are durable with four servers but not with five, and each command
   const open = async (row: number) => (await zablab(checks[row]!.command.split(' ').slice(1))).out;
   expect(await open(0)).toContain('I-DUR');
   expect(await open(3)).toMatch(/Your change: Yes[^]*Client alice sees something else/);
-  expect((await zablab(words)).code).toBe(0);
+  expect(await zablab(words)).toMatchObject({ code: 0, out: expect.stringContaining("doesn't make your change safe") });
+  expect((await zablab([...words, five])).out).not.toContain('safe');
+});
+
+test('explain says where the runs diverge, even if both pass', async () => {
+  const five = save(
+    '5.yaml',
+    'name: five\nensemble: { servers: 5 }\nclients: [{ name: alice }]\nscript: [until: all serving, alice: create /k 0]',
+  );
+  const { out } = await zablab(['explain', five, ...twoAcks(), '--against', 'original']);
+  expect(out).toMatch(/identical through event \d+\.\n.*vent \d+ [^]*Outcome/);
 });
 
 test("another checkout gets a built-in scenario's text, and an identical one can't be told apart", async () => {
@@ -94,11 +104,23 @@ test.for(['1..3', '1001..1003', '50001..50003'])('a hunt for stale reads finds o
 });
 
 test('a hunt gives no credit if the original passes too', async () => {
-  const { code, out } = await hunt(...twoAcks(), '--against', 'original', '--invariant', 'I-LEAD', '--runs', '1');
+  const junit = join(newFolder(), 'hunt.xml');
+  const words = ['--against', 'original', '--invariant', 'I-LEAD', '--runs', '1', '--junit', junit];
+  const { code, out } = await hunt(...twoAcks(), ...words);
+  expect(readFileSync(junit, 'utf8')).toMatch(/<skipped[^]*tell them apart/);
   expect([code, out]).toEqual([0, expect.stringMatching(/^Inconclusive: neither [^]*tell\s+them\s+apart/)]);
   expect(describeCredit({ runs: 9, differed: 2, firstSeed: 4 }, ['I-SYNC'])).toBe(
     'The original violates I-SYNC in 2 of 9 runs (first at seed 4), and your change in none.',
   );
+});
+
+test("a hunt from a lone client's script can't tell a change from the original by its stale reads", async () => {
+  const one = save(
+    'one.yaml',
+    'name: one\nclients: [{ name: alice }]\nscript: [until: all serving, alice: create /k 0]',
+  );
+  const words = ['--from-script', '--against', 'original', '--invariant', 'sync-reads', '--runs', '1'];
+  expect((await hunt(one, ...twoAcks(), ...words)).out).toMatch(/Inconclusive: neither [^]*tell\s+them\s+apart/);
 });
 
 test('a hunt calls a broken rule of the specification a departure', async () => {

@@ -25,9 +25,9 @@ export function ChangedRunCard({ run }: { readonly run: NonNullable<HuntViewStat
 
 /** Leads with Compare's account. What a client sees is the hunt's reason to pick this run, and may come much later. */
 function Difference({ run }: { readonly run: ComparedRun }): ReactElement {
-  const { difference, comparison, change, repro, seed } = run;
+  const { difference, comparison, repro, seed } = run;
   const { headline = null, followed = [] } = comparison ?? {};
-  const [changed, unchanged] = CHANGE_LABELS[change];
+  const [changed, unchanged] = CHANGE_LABELS;
 
   return (
     <>
@@ -42,7 +42,7 @@ function Difference({ run }: { readonly run: ComparedRun }): ReactElement {
       <p>{`${differenceHeadline(difference)}.`}</p>
       {(difference.client !== null || headline === null) && (
         <dl className="changed-run-sides">
-          {differenceRows(difference, CHANGE_LABELS[change]).map(({ label, time, text }) => (
+          {differenceRows(difference, CHANGE_LABELS).map(({ label, time, text }) => (
             <Side key={label} label={time === '' ? label : HUNT_TEXT.sideAt(label, time)} text={text} sequel={null} />
           ))}
         </dl>

@@ -6,6 +6,7 @@ import { presetMutations } from '../../../src/mutations/presets.ts';
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { OWN_CHANGE_SEEDS } from '../../../src/search/hunt/own-change.ts';
 import { showedNoHarm } from '../../../src/search/hunt/refinement-text.ts';
+import { DEFAULT_STRATEGY, strategyAimedAt } from '../../../src/search/strategies/strategy.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { runJobInput } from '../../run/job-input.ts';
 import { loadLibrary } from '../../run/load-library.ts';
@@ -38,7 +39,9 @@ interface PreparedHunt {
 /** Starts a hunt or a sweep. Resolves to an error message if the settings are invalid, or else to ''. */
 export async function submitHuntForm(): Promise<string> {
   const values = huntFormStore.get();
-  const { target, strategy, property } = values;
+  const { target, property } = values;
+  const properties = property === null ? [] : [property];
+  const strategy = values.strategy === DEFAULT_STRATEGY ? strategyAimedAt(properties) : values.strategy;
   const { run } = getState();
   const isSweep = run !== null && wantsSweep(values, run);
   if (target === 'scenario' && run === null) return HUNT_TEXT.noScenario;
@@ -61,7 +64,7 @@ export async function submitHuntForm(): Promise<string> {
   const { settings, subject } = prepared;
   huntStore.set({ subject });
   startHunt({
-    settings: { ...settings, without: [], strategy, properties: property === null ? [] : [property] },
+    settings: { ...settings, without: [], strategy, properties },
     ...seedRangeOf(values),
     shard: { index: 1, of: 1 },
     // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more

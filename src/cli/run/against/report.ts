@@ -10,6 +10,9 @@ import type { ChangeJson, CheckJson, FigureJson, MeasurementJson } from './json.
 
 type Row = CheckJson | MeasurementJson;
 
+const UNTESTED_NOTE =
+  "That doesn't make your change safe. To try other faults and more invariants, use `zablab hunt` with --against.";
+
 export function formatChange(json: ChangeJson, { colors }: Terminal): CommandResult {
   const clear = json.measurements.filter(hasMoved);
   const moved = [...clear, ...json.measurements.filter(({ verdict }) => verdict === 'unclear')];
@@ -66,7 +69,7 @@ function hasMoved({ verdict }: MeasurementJson): boolean {
   return verdict === 'higher' || verdict === 'lower';
 }
 
-function listNotes({ runs, differed, stillFailing, measurements, skipped }: ChangeJson, moved: number): string[] {
+function listNotes({ ok, runs, differed, stillFailing, measurements, skipped }: ChangeJson, moved: number): string[] {
   const same = measurements.length - moved;
   return [
     `Your change affected ${formatCount(differed)} of ${pluralize(runs, 'run')}.`,
@@ -75,6 +78,7 @@ function listNotes({ runs, differed, stillFailing, measurements, skipped }: Chan
     ...(moved > 0 && runs > 1 ? ['Measurements are medians (lowest to highest).'] : []),
     ...(runs === 1 ? ['One run may differ by chance, so add --seeds 1..20.'] : []),
     ...skipped.map((file) => `Skipped ${escapeControlChars(file)}, because a map or a problem has no runs to compare.`),
+    ...(ok && differed > 0 ? [UNTESTED_NOTE] : []),
   ];
 }
 
