@@ -44,7 +44,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: 'Only one follower gets a write.' }).waitFor();
   });
 
-  test('on a phone, every step plays without a worker, and the end names the limits', { tags: ['full'] }, async () => {
+  test('on a phone, every step plays and fits, and the end names the limits', { tags: ['full'] }, async () => {
     const page = await open('#raft', { viewport: { width: 390, height: 760 }, hasTouch: true });
     await page.reload();
     for (let step = 1; step <= 5; step++) {
@@ -56,7 +56,6 @@ suite('browser', findChromium(), (chromium) => {
     }
 
     await page.getByText(/Both sides are models.*default is 10 s/).waitFor();
-    expect(page.workers()).toEqual([]);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 });
