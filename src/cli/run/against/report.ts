@@ -55,8 +55,9 @@ function describeVerdict({ checks, measurements, runs, differed, stillFailing, c
 
   if (broken > 0) return `Your change ${joinWithAnd(effects)}.`;
   if (effects.length > 0) return `Nothing now fails. Your change ${joinWithAnd(effects)}.`;
-  if (crashed > 0)
+  if (crashed > 0) {
     return `Inconclusive: ${pluralize(crashed, 'run')} crashed on both sides. Leave out --against to see why.`;
+  }
   if (runs === 0) return 'Inconclusive: there were no runs to compare.';
   if (differed === 0) return "Every run has the same trace without your change, so these runs can't tell them apart.";
 
