@@ -132,3 +132,23 @@ test('an isolated leader steps down, and pre-vote keeps its term from growing', 
   for (let ms = 0; ms < 6 * raft.TIMEOUT_MS; ms++) raft.tick(cluster);
   expect([leader.state.role, leader.term]).toEqual(['pre-candidate', 1]);
 });
+
+test('ReadIndex waits until a majority has answered the leader', () => {
+  const cluster = raft.openCluster('1');
+  const leader = cluster.servers.at(-1)!;
+  const wait = (): void => {
+    for (let ms = 0; ms < 200; ms++) raft.tick(cluster);
+  };
+  wait();
+  raft.write(cluster, leader, '7');
+  wait();
+
+  for (const name of ['s1', 's2', 's3']) cluster.cuts.add(raft.linkOf(leader.name, name));
+  const request = raft.read(cluster, leader);
+  wait();
+  expect(request.value).toBeNull();
+
+  cluster.cuts.delete(raft.linkOf(leader.name, 's3'));
+  wait();
+  expect(request.value).toBe('7');
+});
