@@ -120,7 +120,7 @@ test("a packet that waits for an ack can't be released or delivered by hand", ()
   expect(read()).toEqual(['n0']);
 });
 
-test('after any cuts have healed, everything arrives in order', () => {
+test('after any cuts have healed, everything arrives in order', async () => {
   const step = fc.record({
     verb: fc.constantFrom('cut', 'mend'),
     from: fc.constantFrom(A, B),
@@ -128,7 +128,7 @@ test('after any cuts have healed, everything arrives in order', () => {
     gapMs: fc.constantFrom(0, 1, 90, 700),
   });
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), fc.constantFrom(0, 100_000), fc.nat(), (steps, lossPerMillion, seed) => {
       const pair = connect({ ...LINUX, lossPerMillion }, String(seed));
       for (const { verb, from, count, gapMs } of steps) {

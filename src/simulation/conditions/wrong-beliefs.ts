@@ -47,8 +47,9 @@ export function listWrongServers(ensemble: Ensemble): Belief[] {
     // An election sets the state just before the role's incarnation begins.
     const term = stage === 'role' ? incarnation : incarnation + 1;
     const role: Belief = { holder: name, about: 'role', id: `${name} ${process} role ${term}` };
-    if (!isServing(ensemble, server))
+    if (!isServing(ensemble, server)) {
       return isElectedInVain(ensemble, server) ? [{ ...role, about: 'election' as const }] : [];
+    }
 
     const service: Belief = { holder: name, about: 'service', id: `${name} ${process} ${currentEpoch}` };
     return working.includes(node) ? role : [service, role];

@@ -10,6 +10,6 @@ interface ReadyMap {
   readonly cells: readonly MapCell[];
 }
 
-export const READY_MAP: ReadyMap = JSON.parse(stored);
+export const READY_MAP = JSON.parse(stored) as ReadyMap;
 
 addFinishedMap(READY_MAP.text, READY_MAP.map, READY_MAP.cells);
