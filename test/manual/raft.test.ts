@@ -17,7 +17,7 @@ const SHOWN = {
 };
 
 test("each of Zab's terms links to a run that shows it", () => {
-  const [, section = ''] = /## Zab and Raft([^#]*)/.exec(readFileSync('docs/comparison.md', 'utf8')) ?? [];
+  const [, section = ''] = /## Zab and Raft(.*?)(?:\n#|$)/s.exec(readFileSync('docs/comparison.md', 'utf8')) ?? [];
   const links = [...section.matchAll(/\[([^\]]+)\]\(\.\.\/scenarios\/(.+?)\.yaml\)/g)];
   expect(links.map(([, term]) => term)).toEqual(Object.keys(SHOWN));
   for (const [term, pattern] of Object.entries(SHOWN)) {

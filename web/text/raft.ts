@@ -169,7 +169,7 @@ export const RAFT_TEXT = {
     about: 'with pre-vote and check-quorum',
     epoch: 'term',
     shortEpoch: 'term',
-    key: 't1 is term 1. Both sides time out after about 1\u00A0s.',
+    key: 't1 is term 1. An empty entry has no value. Timeouts are about 1\u00A0s.',
   },
   server: 'Server',
   log: 'Log',

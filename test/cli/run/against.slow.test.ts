@@ -13,7 +13,7 @@ import { newFolder } from '../../support/folder.ts';
 const scenarioWith = (servers: number) => `name: two acks
 ensemble: { servers: ${servers} }
 clients: [{ name: alice, servers: s4 }]
-check: [I-DUR, I-SPEC]
+check: [I-SPEC]
 script: [until: all serving, alice: create /k 0, isolate: s1, isolate: s2, { alice: set /k 1, expect: ok }]`;
 
 function save(name: string, text: string): string {

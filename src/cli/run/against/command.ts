@@ -1,7 +1,9 @@
 /** `zablab run --against`: runs the same files and seeds with and without the user's change. */
 
 import { InputError } from '../../../scenario/input-error.ts';
+import { readPlainOrNull, valueAt } from '../../../scenario/yaml-text.ts';
 import { compareHarm } from '../../../search/hunt/harm-level.ts';
+import { parseNameList } from '../../../search/shrink/document.ts';
 import { makeSharedThreads, type SharedThreads } from '../../experiment/threads.ts';
 import { againstError, oneLine, prepareOtherBuild, runOtherCommand } from '../../explain/against/other-build.ts';
 import { EXIT_CODE, type ExitCode } from '../../io/exit-code.ts';
@@ -34,6 +36,8 @@ interface Side {
   readonly runs: readonly SideRun[];
   readonly units: Readonly<Record<string, MeasurementJson['unit']>>;
 }
+
+const DURABILITY = 'I-DUR';
 
 const ONE_SIDED_FLAGS = ['level', 'trace', 'client', 'csv', 'plot', 'junit', 'queue', 'baseline'] as const;
 
@@ -87,15 +91,16 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
       continue;
     }
 
-    const changed = await runHere(file, comparison);
-    const original = changed && (await runOriginal(file, input, comparison));
+    const checked = withDurability(comparison, input);
+    const changed = await runHere(file, checked);
+    const original = changed && (await runOriginal(file, input, checked));
     if (changed === null || original === null || (await terminal.breathe())) return null;
 
-    const place = <Row extends { example: SideRun; verdict: string }>({ example, ...row }: Row) => ({
+    const place = <Row extends { example: SideRun; verdict: string; name: string }>({ example, ...row }: Row) => ({
       file,
       values: example.values,
       ...row,
-      command: formatOpeningCommand(file, example, row.verdict, comparison),
+      command: formatOpeningCommand(file, example, row.verdict, row.name === DURABILITY ? checked : comparison),
     });
 
     for (const setting of pairBySetting(file, original, changed.runs)) {
@@ -117,6 +122,15 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
     measurements,
     skipped,
   };
+}
+
+/** A change that commits too early passes every scenario that lacks the fault that would lose the write. */
+function withDurability(comparison: Comparison, { text }: ScenarioInput): Comparison {
+  const { flags } = comparison;
+  const own = parseNameList(valueAt(readPlainOrNull(text), ['check']));
+  if (flags.invariant !== undefined || own.includes(DURABILITY)) return comparison;
+
+  return { ...comparison, flags: { ...flags, invariant: [...own, DURABILITY] } };
 }
 
 /** Returns null after Ctrl-C. Throws InputError. */
