@@ -48,9 +48,18 @@ test('the copy lacks only pictures, CommonJS, and the offline site, and the publ
     (path) => !kept.has(path) && path !== 'dist/cli/.sources',
   );
   const folders = new Set(
-    lacking.map((path) => /^(docs\/images|dist\/web\/(?:pictures|without-server)|dist\/cjs)\//.exec(path)?.[1] ?? path),
+    lacking.map(
+      (path) =>
+        /^(docs\/(?:animations|images)|dist\/web\/(?:pictures|without-server)|dist\/cjs)\//.exec(path)?.[1] ?? path,
+    ),
   );
-  expect([...folders].toSorted()).toEqual(['dist/cjs', 'dist/web/pictures', 'dist/web/without-server', 'docs/images']);
+  expect([...folders].toSorted()).toEqual([
+    'dist/cjs',
+    'dist/web/pictures',
+    'dist/web/without-server',
+    'docs/animations',
+    'docs/images',
+  ]);
   expect(node(project, '-e', "require('zablab')")).toMatchObject({ status: 0 });
   expect(node(project, LAUNCHER, 'page', '--out', 'site')).toMatchObject({ status: 0, stderr: '' });
 });

@@ -286,10 +286,11 @@ test('a split counts its servers apart from its clients', () => {
 });
 
 test.for([
-  ['s2 > s3', /^$/],
-  ['s3 > s2', /syncLimit/],
-] as const)('Why? adds only a timeout to a follower’s departure, after a cut of %s', ([cut, reason]) => {
-  const session = playTo(playTo(openGroup(3), 3, { cut }), 17);
+  [{ hold: { from: 's2', to: 's3' } }, /^$/],
+  [{ cut: 's2 > s3' }, /syncLimit/],
+  [{ cut: 's3 > s2' }, /syncLimit/],
+] as const)('Why? adds only a timeout to a follower’s departure, after %j', ([fault, reason]) => {
+  const session = playTo(playTo(openGroup(3), 3, fault), 17);
   const causes = resultCauses(session, frameAt(session, NOTHING).live.results.at(-1)!.event);
   const entries = storyEntries(session, causes);
   expect(entries.filter((entry) => entry.kind === 'cause' && entry.cause.subject === 's2')).toEqual([]);

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';
 import { packageFolder } from '../package-root.ts';
 
-const OMITTED = ['docs/images', 'dist/web/pictures', 'dist/web/without-server', 'dist/cjs'];
+const OMITTED = ['docs/animations', 'docs/images', 'dist/web/pictures', 'dist/web/without-server', 'dist/cjs'];
 
 /** Files that npm packs although `files` in package.json doesn't list them. */
 const ALWAYS_PACKED = ['package.json', 'README.md', 'LICENSE'];
