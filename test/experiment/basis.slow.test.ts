@@ -36,7 +36,7 @@ test("an outage that didn't end is a lower bound everywhere, and its survivors' 
 
 test.for([
   ['set /none x', /\. No request succeeded for "app" in the one run \(NONODE\)\.$/, false],
-  ['[set /k x, set /none x]', /% of the requests from "app" were rejected \(NONODE\)\..* is [\d.]+ ms/, true],
+  ['[set /k x, create /k]', /% of the requests from "app" were rejected \(NODEEXISTS\)\..* is [\d.]+ ms/, true],
 ] as const)("a rejection is named, and isn't an outage: %s", async ([commands, answer, ok]) => {
   const result = await ask(
     ['expect: [app has outage below 100ms]'],

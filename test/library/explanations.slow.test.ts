@@ -53,7 +53,7 @@ test('runExperiment counts the failing runs, and explains a violation', async ()
 
 test.each<[Fault, string]>([
   [{ kill: ['s1', 's3'] }, 'new leader'],
-  [{ kill: 's2' }, 's2 serving'],
+  [{ isolate: 's2' }, 's2 serving'],
   [{ kill: 'alice' }, 'alice is connected'],
 ])('after %j, a wait for "%s" gives the state and the cause that a script gets', async (fault, until) => {
   const causeIn = (text: string): string | undefined => /Still .*\n\nWhy\? .*/.exec(text)?.[0];
