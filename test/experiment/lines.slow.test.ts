@@ -89,7 +89,7 @@ describe('without anything to measure', () => {
     ],
     [['a: create /k $v', 'check: /k = 1 on leader'], /^With v=20, "check: \/k = 1 on leader" failed \(.*20.*\)\.$/],
     [
-      ['say: $v', 'kill: s1', '{ until: s1 serving, within: 1s }'],
+      ['say: $v', '{ kill: s1, for: 5s }', '{ until: s1 serving, within: 1s }'],
       /^In every run, "until: s1 serving" timed out \(.*down.*\)\.$/,
     ],
     [

@@ -7,7 +7,7 @@ import type { ServerHandle } from '../../ensemble/ensemble.ts';
 import { canLog, isRunning } from '../../ensemble/health.ts';
 import { clientView, logView, serverAt, serverContextOf } from '../../ensemble/views.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
-import { cutsAmong, faultsOn, type Proof } from '../../view/facts/causes.ts';
+import { cutsAmong, faultsOn, type Proof } from '../../view/causes/proofs.ts';
 import { findStandstill, makeElectionHistory } from '../../view/facts/standstill.ts';
 import { outstandingProposals } from '../../view/logs/proposals.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';

@@ -8,7 +8,7 @@ import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnBlockedRequest, causesClientTimeout } from '../../simulation/warnings/blocked-requests.ts';
 import { CATCHES_TOLD, describePartialReach, describePastCatch } from '../../text/narration/caught-packets.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
-import { proveCatch } from '../../view/facts/causes.ts';
+import { proveCatch } from '../../view/causes/proofs.ts';
 import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import { findCatchOnset } from '../steps/drop-steps.ts';
 import type { RecordedNote } from '../steps/history.ts';

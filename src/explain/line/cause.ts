@@ -4,7 +4,7 @@
  */
 
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { Proof } from '../../view/facts/causes.ts';
+import type { Proof } from '../../view/causes/proofs.ts';
 import { ACK_WORDINGS } from './wordings/acks.ts';
 import { CLIENT_WORDINGS } from './wordings/clients.ts';
 import { LINE_WORDINGS } from './wordings/lines.ts';

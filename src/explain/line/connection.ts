@@ -7,7 +7,7 @@ import { clientView, currentServers, serverContextOf, serverView } from '../../e
 import { operationText } from '../../text/narration/operations.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
-import { cutsAmong, proveCause } from '../../view/facts/causes.ts';
+import { cutsAmong, proveCause } from '../../view/causes/proofs.ts';
 import { needsLeaderToResume } from '../../zookeeper/server/connect-request.ts';
 import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { faultsAmong, isCut, stepOf, stepsWhere, withSteps, type Account } from './account.ts';

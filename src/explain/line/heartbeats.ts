@@ -5,8 +5,8 @@
 
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
+import { cutsAmong, proveBlocked } from '../../view/causes/proofs.ts';
 import { findSessionTimeout } from '../../view/causes/session-timeout.ts';
-import { cutsAmong, proveBlocked } from '../../view/facts/causes.ts';
 import { faultActionAt } from '../../view/record/fault-spans.ts';
 import { lastHeard } from '../../view/record/session-contacts.ts';
 import { isCut } from './account.ts';

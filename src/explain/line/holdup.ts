@@ -1,6 +1,6 @@
 /** Explains a lack of commits by what the servers were waiting for. */
 
-import { cutsAmong, faultsOn, type Proof } from '../../view/facts/causes.ts';
+import { cutsAmong, faultsOn, type Proof } from '../../view/causes/proofs.ts';
 import type { Standstill } from '../../view/facts/standstill.ts';
 import { findHoldup } from '../../view/live/holdup.ts';
 import { causeOf, type Cause, type Prospect } from './cause.ts';

@@ -6,7 +6,7 @@
 import { makesLate, type CaughtNote } from '../../kernel/network-note.ts';
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { packetName } from '../../text/narration/network.ts';
-import { proveCatch } from '../../view/facts/causes.ts';
+import { proveCatch } from '../../view/causes/proofs.ts';
 import { type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';

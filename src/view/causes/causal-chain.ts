@@ -11,9 +11,9 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { isNarrated, describeNote } from '../../text/narration/narrate.ts';
-import { proveTimeout } from '../facts/causes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { causalStep, faultStepsWithCatches, type CausalStep, type CauseEvidence } from './evidence.ts';
+import { proveTimeout } from './proofs.ts';
 import { expiryInEvent, explainExpiry } from './session-expiry.ts';
 import type { RunHistory } from './timeouts.ts';
 

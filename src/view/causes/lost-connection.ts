@@ -11,10 +11,10 @@ import { makeNameLookup } from '../../ensemble/names.ts';
 import { findServer, serverView } from '../../ensemble/views.ts';
 import { describeFault, type ConnectionLoss } from '../../text/connection-loss.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
-import { faultsOn, proveActions, proveBlocked, proveCause, proveRule, type Proof } from '../facts/causes.ts';
 import { faultActionAt, lastingOnsetsAt } from '../record/fault-spans.ts';
 import type { ConnectionHistory, Departure, ServerClose } from './connection-history.ts';
 import type { Silence } from './obstacles.ts';
+import { faultsOn, proveActions, proveBlocked, proveCause, proveRule, type Proof } from './proofs.ts';
 import { findUnanswered, type RecordedRun } from './timeouts.ts';
 
 export interface LostConnection {

@@ -7,11 +7,11 @@ import type { Action } from '../../actions/action.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
-import { detailsAt } from '../causes/evidence.ts';
-import { blockingFaults, type Silence } from '../causes/obstacles.ts';
-import { explainTimeout, type NotedEvent, type RecordedRun } from '../causes/timeouts.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { faultActionAt, findRuleOnset, type FaultSnapshot } from '../record/fault-spans.ts';
+import { detailsAt } from './evidence.ts';
+import { blockingFaults, type Silence } from './obstacles.ts';
+import { explainTimeout, type NotedEvent, type RecordedRun } from './timeouts.ts';
 
 declare const proven: unique symbol;
 
