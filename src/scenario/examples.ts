@@ -60,6 +60,7 @@ const KEY_EXAMPLES: Readonly<Record<string, string>> = {
   mark: '{ event: 100, says: Two clients hold the lock }',
   traceHash: '0123456789abcdef',
   traceVersion: '0.1.0',
+  outages: 'usual',
   problem: 'winners',
   'problem.down': 's1',
   ensemble: '{ servers: 3 }',

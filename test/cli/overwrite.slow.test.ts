@@ -7,7 +7,7 @@ import { newFolder } from '../support/folder.ts';
 
 const TEXT = readFileSync('test/kept/ack-before-fsync.yaml', 'utf8');
 /** Every other flag that takes a file writes it, so a new one is tested without being listed. */
-const NOT_REFUSED = /--(script|bug|bug-file|program|results)$/;
+const NOT_REFUSED = /--(script|bug|bug-file|program|results|baseline)$/;
 const OUTPUTS = allCommands()
   .flatMap(({ name, command }) =>
     command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])),

@@ -24,14 +24,14 @@ test('the terminal and every export say so, also for a saved grade, and the poin
   const grade = (...flags: string[]) =>
     zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
 
-  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, join(out, format)]));
+  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, fileOf(format)]));
   expect(first.code).toBe(0);
   expect(first.out).toContain(`vote: 100 of 100 (${WARNING})\n`);
   expect(first.out).toContain(
     `::warning title=Partial grade::${WARNING}\n::notice title=Autograding complete::Points 100/100\n`,
   );
 
-  for (const format of formats) expect(readFileSync(join(out, format), 'utf8'), format).toContain(WARNING);
+  for (const format of formats) expect(readFileSync(fileOf(format), 'utf8'), format).toContain(WARNING);
   expect(readFileSync(join(out, 'csv'), 'utf8')).toContain(`,vote,100,100,${WARNING},\r\n`);
   const junit = readFileSync(join(out, 'junit'), 'utf8');
   expect(junit).toMatch(/<property name="vote\.[^"]*" value="partial grade.*<system-out>vote\..*: partial grade/s);
@@ -90,12 +90,13 @@ test('an interrupted grading leaves every export alone, and says so', async () =
     moodle: 'Identifier,Full name,Grade,',
     words: '# Written answers',
   });
-  for (const [format, text] of earlier) writeFileSync(join(out, format), text);
-  const flags = earlier.flatMap(([format]) => [`--${format}`, join(out, format)]);
+  const fileOf = (format: string): string => join(out, format === 'moodle' ? 'moodle.csv' : format);
+  for (const [format, text] of earlier) writeFileSync(fileOf(format), text);
+  const flags = earlier.flatMap(([format]) => [`--${format}`, fileOf(format)]);
   const ran = await zablab(['lab', 'grade', folder, '--runs', '1', '--jobs', '1', ...flags], { interruptAfter: 0 });
 
   expect(ran).toMatchObject({ code: 130, err: expect.stringMatching(/nothing was written to .*csv/) });
-  for (const [format, text] of earlier) expect(readFileSync(join(out, format), 'utf8'), format).toBe(text);
+  for (const [format, text] of earlier) expect(readFileSync(fileOf(format), 'utf8'), format).toBe(text);
 });
 
 test("a grade that ends after Ctrl-C is neither saved nor exported, because the student's compiler got it too", async () => {

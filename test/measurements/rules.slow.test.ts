@@ -107,8 +107,11 @@ test.for(SEEDS.slice(0, 20))('a dead ensemble meets no limit (seed %i)', (seed) 
   );
   const faults = [`wait: ${seed % 3}s`, `${['kill', 'pause', 'power-loss', 'stop'][seed % 4]}: all`];
   const text = `${formatScenario({ ...generateScenario(seed), faults }, [`wait: ${seed % 7}s`])}expect: [${limits.join(', ')}]`;
+
+  // A workload that writes to a missing znode fails as well.
+  const unmet = simulate(text).result.expectations.flatMap((each) => (each.ok ? [] : each.text));
   expect(
-    simulate(text).result.expectations.flatMap((each) => (each.ok ? [] : each.text)),
+    unmet.filter((each) => !each.includes('/missing')),
     text,
   ).toEqual(limits);
 });
