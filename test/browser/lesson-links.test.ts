@@ -69,6 +69,9 @@ suite('browser', findChromium(), (chromium) => {
 
     await pitfall.click();
     await lesson(page).getByRole('link', { name }).waitFor();
+
+    // The history entry is complete once the run has written its address.
+    await page.waitForURL(/#k=/);
     await page.reload();
     await lesson(page).getByRole('link', { name }).click();
     await expect.poll(scrollTop).toBe(place);

@@ -24,14 +24,14 @@ test('the terminal and every export say so, also for a saved grade, and the poin
   const grade = (...flags: string[]) =>
     zablab(['lab', 'grade', folder, '--lab', 'vote', '--runs', '1', '--out', out, ...flags]);
 
-  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, fileOf(format)]));
+  const first = await grade('--github', ...formats.flatMap((format) => [`--${format}`, join(out, format)]));
   expect(first.code).toBe(0);
   expect(first.out).toContain(`vote: 100 of 100 (${WARNING})\n`);
   expect(first.out).toContain(
     `::warning title=Partial grade::${WARNING}\n::notice title=Autograding complete::Points 100/100\n`,
   );
 
-  for (const format of formats) expect(readFileSync(fileOf(format), 'utf8'), format).toContain(WARNING);
+  for (const format of formats) expect(readFileSync(join(out, format), 'utf8'), format).toContain(WARNING);
   expect(readFileSync(join(out, 'csv'), 'utf8')).toContain(`,vote,100,100,${WARNING},\r\n`);
   const junit = readFileSync(join(out, 'junit'), 'utf8');
   expect(junit).toMatch(/<property name="vote\.[^"]*" value="partial grade.*<system-out>vote\..*: partial grade/s);

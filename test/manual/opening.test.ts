@@ -18,10 +18,10 @@ test("the README opens with each of Learn's services", () => {
 
 test('the README gives each use an example', () => {
   const readme = readFileSync('README.md', 'utf8');
-  const [, learn, script, outages, teach, hunt] = readme.split('\n## ');
+  const [, learn, script, teach, hunt] = readme.split('\n## ');
   expect(learn).toContain('.png)');
   expect(script).toMatch(/\$ npx zablab run [^]*from 'zablab'[^]*\$ node --test /);
-  expect(outages).toContain('outages.png');
+  expect(script).toContain('outages.png');
   expect(teach).toMatch(/Raft[^]*lab\.png[^]*\$ npx zablab lab start [^]*Gradescope/);
   expect(hunt).toContain('npx zablab hunt ');
 });
