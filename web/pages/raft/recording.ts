@@ -2,6 +2,7 @@
 import { assert } from '../../../src/base/assert.ts';
 import type { RaftRole, StoryId } from '../../text/raft.ts';
 
+/** @internal Only the recordings' generator needs these. */
 export const SERVER_NAMES = ['s1', 's2', 's3', 's4', 's5'];
 /** A run's number is its seed. */
 export const RUN_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
@@ -40,7 +41,7 @@ export interface Frame {
   readonly servers: readonly ServerState[];
 }
 
-/** The time, followed by each server's index in a table of states. */
+/** @internal The time, followed by each server's index in a table of states. */
 export type PackedFrame = readonly [ms: number, ...states: number[]];
 
 export interface RecordedRun extends Readonly<Record<Side, readonly Frame[]>> {
