@@ -46,9 +46,9 @@ export const LINKED_LESSONS = {
 export const RAFT_STEPS: readonly RaftStep[] = [
   {
     id: 'tie',
-    say: 'Both sides get the same faults. All five servers have committed a 7, and s5 leads. We’ll kill s5. In Raft, whoever times out first usually wins.',
+    say: 'Both sides get the same faults. All five servers have committed a 7, and s5 leads. We’ll kill s5. In Raft, the first to time out usually wins.',
     ask: 'Who will lead in ZooKeeper?',
-    answers: ['Whoever times out first', 's1, the lowest ID', 's4, the highest ID'],
+    answers: ['The first to time out', 's1, the lowest ID', 's4, the highest ID'],
     right: 2,
     conclusion:
       'ZooKeeper breaks ties by ID. Its servers switch to any better vote, so they need no random timeouts. They also noticed the closed connections at once. After a power loss, they’d have waited for a timeout too.',

@@ -10,7 +10,7 @@ export interface OutputFormat {
   readonly name: string;
   /** Whether the file has Zablab's header or mark for this output, so that a command can make it again. */
   readonly isOwn: FileTest;
-  /** Whether it's in this format, whoever wrote it. Null if only Zablab writes the format. */
+  /** Whether it's in this format, even if another program wrote it. Null if only Zablab writes the format. */
   readonly isInFormat: FileTest | null;
 }
 

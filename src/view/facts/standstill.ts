@@ -20,7 +20,7 @@ export interface UnheardWinner {
   readonly relays: readonly string[];
 }
 
-/** Leader.lead counts whoever answers its pings, but a commit needs acks from disks. So nobody replaces the leader. */
+/** Leader.lead counts replies to pings, but a commit needs acks from disks. So nobody replaces the leader. */
 export interface LeaderCannotLog {
   readonly kind: 'leader-cannot-log';
   readonly leader: string;

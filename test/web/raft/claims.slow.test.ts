@@ -72,7 +72,7 @@ describe.for(RAFT_STEPS)('$id', ({ id, marks }) => {
   });
 });
 
-test('equal logs: ZooKeeper elects the highest ID at once, and Raft usually whoever times out first', () => {
+test('equal logs: ZooKeeper elects the highest ID at once, and Raft usually the first to time out', () => {
   expect([rightAnswer('tie'), tally('tie', 'zookeeper')]).toEqual(['s4, the highest ID', 10]);
   for (const run of runsOf('tie', 'zookeeper')) {
     expect(firstLookMs(run)).toBeLessThan(20);
