@@ -30,7 +30,7 @@ export interface Wait {
 /** A request counts as stuck after this long. */
 export const STUCK_US = 1_000_000;
 /** A client sleeps for up to two seconds between its attempts to connect (CLI-05), even if every server is up. */
-const CONNECTING_MAX_US = 2_500_000;
+export const CONNECTING_MAX_US = 2_500_000;
 
 /** Accounts for a request that has just ended. */
 export function updateWait(

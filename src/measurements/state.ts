@@ -3,7 +3,6 @@
  * forks.
  */
 
-import { faultEffectOf } from '../actions/action-effect.ts';
 import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
 import { workloadAt } from '../actions/verbs/workload.ts';
@@ -158,9 +157,9 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
   if (state.mayHaveLostWrites) findLostWrites(state, checker);
 }
 
-function onAction(state: MeasurementState, world: World, { action, applied }: ActionNote): void {
+function onAction(state: MeasurementState, world: World, { action, applied, role }: ActionNote): void {
   if (!applied) return;
-  state.hasFaults ||= (faultEffectOf(action) ?? 'heal') !== 'heal';
+  state.hasFaults ||= role === 'fault';
   state.hasUnsafeDisk ||= endangersDurability(action) || action.type === 'wipe';
   state.hasLostPower ||= action.type === 'power-loss';
   if (action.type !== 'workload') return;

@@ -158,12 +158,11 @@ test('a killed client’s result leads to the leader’s decision', () => {
   });
 });
 
-test('a client that gives up is told with its timeout, and with the attempt that used it up', () => {
+test('a client that gives up is told with its timeout, and with the attempt that timed out', () => {
   const { live } = logOf(playTo(playTo(openGroup(3, 0, 1), 3, { isolate: 'leader' }), 20));
   const { facts } = live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)!;
 
-  // Bob knows two servers, so an attempt lasts half of his timeout.
-  expect(stepText(facts, false, null)).toMatch(/its 10 s timeout, or 13\.3 s\. It spent 5 s trying to connect to s3,/);
+  expect(stepText(facts, false, null)).toMatch(/its 10 s timeout, or 13\.3 s\. Its attempt to connect to s3 timed out/);
 });
 
 test('a takeover names its fault and its missing observer, although observers noticed first', () => {

@@ -1,15 +1,13 @@
 // What the captions say while clients come back from an outage.
 
 import { expect, test } from 'vitest';
-import { peek } from '../../src/base/parts.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { stepText } from '../../web/text/steps.ts';
 import { rowText } from '../../web/text/story.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { sampleOf } from '../support/sample.ts';
+import type { Session } from '../../web/worker/session.ts';
 import { click } from './menu-faults.ts';
 import { NOTHING, sessionAt } from './moment.ts';
 
@@ -49,18 +47,25 @@ test('a killed client’s session is old only once the client has a new one', ()
   );
 });
 
-test('stuck writes are put down to the clients exactly while none of them is connected', () => {
-  const claims = sampleOf([1, 2, 3, 4], 2).flatMap((seed) => {
-    const session = live(seed, [4, { kill: 'all' }], [22, { start: 'all' }]);
-    return Array.from({ length: 20 }, (_, i) => {
-      moveTo(session, { time: 22e6 + i * 100_000 });
-      const { clients, world } = activeBranch(session).simulation.ensemble;
-      const isConnected = clients.some(({ client }) => peek(world.parts, client).state === 'CONNECTED');
-      return { isConnected, text: statusCaptions({ ...frameAt(session, NOTHING) })[0].text };
-    });
-  });
-  expect(
-    claims.filter(({ isConnected, text }) => text.includes(isConnected ? 'no client' : 'stuck. s3 leads, and all')),
-  ).toEqual([]);
-  expect(claims.map(({ text }) => text)).toContain('Writes are stuck. s3 leads, but no client has reconnected yet.');
+test('the caption names every client that is connecting, also with a new session', () => {
+  const session = live(1, [4, { kill: 'all' }], [22, { start: 'all' }]);
+  const claims = Array.from({ length: 20 }, (_, i) => {
+    moveTo(session, { time: 22e6 + i * 100_000 });
+    const frame = frameAt(session, NOTHING);
+    const away = frame.stage.clients.filter(({ state }) => state === 'CONNECTING').map(({ name }) => name);
+    return { away, leader: frame.live.leader, text: statusCaptions(frame)[0].text };
+  }).filter(({ leader }) => leader !== null);
+
+  expect(claims.filter(({ away, text }) => !away.every((name) => text.includes(name)))).toEqual([]);
+  expect(claims.map(({ text }) => text)).toContain('s3 leads, and alice and bob have yet to reconnect.');
+});
+
+test('a session that its client never learned of expires under the client’s name', () => {
+  const session = live(
+    1,
+    [4, { hold: { type: 'CONNECTED' }, for: '1s' }],
+    [4, { start: 'carol' }],
+    [4.5, { kill: 'carol' }],
+  );
+  expect(expiries(session).at(-1)).toBe('carol’s session expires.');
 });

@@ -139,10 +139,6 @@ function stateText(live: LiveViewModel, plain: string): string {
     return condition.kind === 'working' ? applicationStateText(application) : plain;
   }
 
-  if (flow === 'stuck' && condition.kind === 'working' && !condition.isAnyClientConnected) {
-    return `Writes are stuck. ${condition.leader} leads, but no client has reconnected yet.`;
-  }
-
   // A countdown is the only condition with a leader that doesn't name it.
   const present = condition.kind === 'countdown' ? withLeader(live, plain) : plain;
   if (flow === 'stuck') return `Writes are stuck. ${present}`;

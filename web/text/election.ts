@@ -36,7 +36,8 @@ export function voteWordings(
   if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
 
   const figures = `${choice}: ${comparisonTag(comparison, true)}`;
-  return [`votes ${figures}`, figures, `${choice}: ${SHORT_REASONS[comparison.field]}`, ...plain];
+  const reason = comparison.isLoserOld ? 'old rival vote' : SHORT_REASONS[comparison.field];
+  return [`votes ${figures}`, figures, `${choice}: ${reason}`, ...plain];
 }
 
 /** "Of" always counts out of all voters, so a count toward a quorum says what's needed instead. */
@@ -49,7 +50,8 @@ export function comparisonTag(comparison: VoteComparison, isShort: boolean): str
   const { isAdopted, mine, theirs, field, isByOrder } = comparison;
   const [winner, loser] = isAdopted ? [theirs, mine] : [mine, theirs];
   const choice = `${winner.candidate} beats ${loser.candidate}`;
-  const reason = `${{ epoch: 'epoch', zxid: 'zxid', sid: 'ID' }[field]} ${winner[field]} > ${loser[field]}`;
+  const figures = `${{ epoch: 'epoch', zxid: 'zxid', sid: 'ID' }[field]} ${winner[field]} > ${loser[field]}`;
+  const reason = comparison.isLoserOld ? `${loser.candidate}’s vote is old` : figures;
   if (!isByOrder) return choice;
   return isShort ? reason : `${choice}: ${reason}`;
 }

@@ -129,19 +129,14 @@ function explainUnrelayed(scene: Scene, session: string, leader: number): Cause 
   const heard = lastHeard(evidence.hearings, earlier, leader, session);
   if (heard !== null && heard.event > sent.event) return null;
 
-  const opened = findNotes(scene, 'client-session', owner.node).at(-1)?.event ?? 0;
-  const blames = proveBlocked(scene, { listener: leader, peer: server, since: heard?.event ?? opened, until: events });
-  const actions = blames.flatMap((event) => faultActionAt(evidence.faultSnapshots, event) ?? []);
+  // Only a fault that stood in the way of the latest heartbeat is blamed. The replays name any other that was needed.
+  const blames = proveBlocked(scene, { listener: leader, peer: server, since: sent.event, until: sent.event + 1 });
+  const [action] = blames.flatMap((event) => faultActionAt(evidence.faultSnapshots, event) ?? []);
+  const wasPaused = action?.type === 'pause' && action.node === leader;
+  const wasCut = action?.type === 'cut' || action?.type === 'partition';
 
-  const facts = {
-    client,
-    server: names.node(server),
-    leader: names.node(leader),
-    wasPaused: actions.some((action) => action.type === 'pause' && action.node === leader),
-    wasCut: actions.some(({ type }) => type === 'cut' || type === 'partition'),
-  };
-
-  return causeOf('unrelayed', facts, { blames: facts.wasPaused || facts.wasCut ? blames : [] });
+  const facts = { client, server: names.node(server), leader: names.node(leader), wasPaused, wasCut };
+  return causeOf('unrelayed', facts, { blames: wasPaused || wasCut ? blames : [] });
 }
 
 function explainCutOff(scene: Scene, client: number): Cause {

@@ -6,14 +6,7 @@ import { peek } from '../../base/parts.ts';
 import type { ExitReason } from '../../base/step.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorum, isQuorumPossible, isRunning, listVoters } from '../../ensemble/health.ts';
-import {
-  currentServers,
-  isRemoved,
-  processStatus,
-  serverAt,
-  serverContextOf,
-  serverView,
-} from '../../ensemble/views.ts';
+import { currentServers, processStatus, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip, isBlocked } from '../../kernel/link-path.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
@@ -161,14 +154,13 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   const leader = ensemble.servers.findLast(({ sid }) => sid === peek(world.parts, refs.learner).leader);
   if ((state !== 'FOLLOWING' && state !== 'OBSERVING') || !serving || leader === undefined) return null;
 
-  const { power, paused } = serverView(ensemble, leader.node);
+  const process = processStateOf(world, leader.node);
   // A killed leader's connections are closed at once, unless the network hides that.
-  if (power !== 'off' && !paused && canRoundTrip(world, node, leader.node)) return null;
+  if ((process === 'running' || process === 'down') && canRoundTrip(world, node, leader.node)) return null;
 
   // A learner that still gets the leader's pings has no reason to give up. It's the leader that waits.
   const cut = isBlocked(world, leader.node, node) ? 'cut-off' : 'unheard';
-  const silence = power === 'off' || power === 'down' ? power : paused ? 'paused' : cut;
-  const how = isRemoved(ensemble, leader.node) ? 'removed' : silence;
+  const how = process === 'running' || process === 'unstarted' ? cut : process;
   const blames = [...faultsOn(scene, leader.node, ['down', 'off', 'paused']), ...cutsAmong(scene, [node, leader.node])];
   const facts = { leader: leader.name, follower: name, how, syncLimitUs: syncLimitOf(ensemble, node) } as const;
   return causeOf('silent-leader', facts, { blames, prospect: untilRoleEnds(ensemble, node) });

@@ -24,7 +24,7 @@ const SYMPTOMS: readonly CauseKind[] = [
   'too-early',
 ];
 
-/** A line that misses by more than this didn't just lose a race between packets. */
+/** If a line can miss without any fault too, the faults are worth telling only when it misses by more than this. */
 const RACE_US_MAX = 100_000;
 
 /** Some of a longer series of faults would only distract from a cause, and the replays' own sentence lists them all. */

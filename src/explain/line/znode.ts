@@ -5,7 +5,7 @@ import type { Item } from '../../base/step.ts';
 import { closestMatch, truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { findWorkingQuorum, isRunning } from '../../ensemble/health.ts';
 import { kindOfChange, listTreeChanges, type ChangeKind } from '../../ensemble/txn-view.ts';
 import { logView, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
@@ -119,8 +119,7 @@ export function accountForLag(
 /** Why a server hasn't received a commit, or null. An outage explains nothing if the commit could still have reached it. */
 function explainLag(scene: Scene, server: number, { node: committer, txn }: Change): Cause | null {
   const { ensemble } = scene;
-  const isListening = (node: number): boolean =>
-    serverView(ensemble, node).serving && !serverView(ensemble, node).paused;
+  const isListening = (node: number): boolean => serverView(ensemble, node).serving && isRunning(ensemble.world, node);
   const isInContact = [server, committer].every(isListening) && canRoundTrip(ensemble.world, server, committer);
   if (!isInContact) return explainOutage(scene, server);
 

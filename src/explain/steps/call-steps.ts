@@ -10,10 +10,10 @@ import { groupByKey } from '../../view/logs/collapse.ts';
 import type { Hold } from '../../view/record/requests.ts';
 import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import type { StepCandidate } from './candidate.ts';
-import { AT_ONCE_US, type Write } from './data-flow.ts';
+import type { Write } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType } from './history.ts';
-import { callsAfter, isOverlapped, pathsOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { callsAfter, handledIn, isOverlapped, pathsOf, writeOf, type ProgramCall } from './program-calls.ts';
 
 /** With the failure itself, that makes ten. */
 export const PROGRAM_STEPS_MAX = 9;
@@ -182,10 +182,7 @@ function reactionSentences(evidence: ViolationEvidence, call: ProgramCall): stri
   const { node, sent, end, error } = call;
   const answers = notesOfType(history, 'call-answered').filter((each) => each.node === node);
   const early = answers.filter(({ event }) => event === sent.event);
-  const late =
-    end === null || error === null || early.length > 0
-      ? []
-      : answers.filter(({ event, at }) => event >= end.event && at - end.at <= AT_ONCE_US);
+  const late = error === null || early.length > 0 ? [] : answers.filter(({ event }) => event === handledIn(call));
 
   const tell = ({ note }: (typeof answers)[number]): string =>
     `${names.node(node)} answers ${note.peer} with ${'code' in note.outcome ? note.outcome.code : describeCallOutcome(note.outcome)}`;

@@ -14,13 +14,14 @@ import {
 } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
-import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
+import { isEphemeralCreation } from './data-flow.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote } from './history.ts';
 import {
   callsAfter,
   callsUpTo,
+  handledIn,
   isAction,
   isOverlapped,
   listProgramCalls,
@@ -256,7 +257,7 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
 
 /** Adds how the process went on after an error, which shows whether it retried. */
 export function withNextCall(evidence: ViolationEvidence, call: ProgramCall, step: StepCandidate): StepCandidate {
-  if (call.error === null || evidence.violation.at - (call.end ?? call.sent).at <= AT_ONCE_US) return step;
+  if (call.error === null || evidence.violation.event <= (handledIn(call) ?? Infinity)) return step;
   if (isOverlapped(evidence, call)) return step;
 
   const who = evidence.names.node(call.node);

@@ -74,6 +74,11 @@ export function isOverlapped(evidence: ViolationEvidence, call: ProgramCall): bo
   return next !== undefined && next.sent.event < (call.end?.event ?? Infinity);
 }
 
+/** Returns the event in which the program got the call's result, and acted on it. */
+export function handledIn(call: ProgramCall): number | undefined {
+  return call.kind === 'request' ? call.request.handledIn : call.end?.event;
+}
+
 export function writeOf(call: ProgramCall): Write | undefined {
   return call.kind === 'request' ? call.write : undefined;
 }

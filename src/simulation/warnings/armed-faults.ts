@@ -1,6 +1,5 @@
 /** Follows the faults that only take effect later, when a packet, a disk operation, or a thread comes their way. */
 
-import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { Action } from '../../actions/action.ts';
 import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
@@ -120,7 +119,7 @@ function packetStatus(world: World, id: number, action: Extract<Action, { readon
     findPackets(world, action.match).some(({ entry }) => entry.heldBy === id);
   if (isUntouched && !hasTakenOver) return 'waiting';
 
-  return notes.some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'heal') ? 'cleared' : 'fired';
+  return notes.some((note) => note.type === 'acted' && note.role === 'repair') ? 'cleared' : 'fired';
 }
 
 /** Only an action or a failed operation changes what a disk is set to fail. */

@@ -43,10 +43,8 @@ export interface ClientConnection {
   readonly pause: number | null;
   /** When it last resumed, in microseconds. */
   readonly resumedAt?: number;
-  /** When the attempt began, in microseconds; null once it's over, or if the client was paused during it. */
-  readonly dialedAt: number | null;
-  /** The longest attempt that has failed since the client was last connected. */
-  readonly longestAttempt: { readonly server: number; readonly durationUs: number } | null;
+  /** The server of the latest attempt that has timed out since the client was last connected. */
+  readonly timedOutOn: number | null;
 }
 
 export interface Departure {
@@ -134,17 +132,15 @@ function advanceConnection(before: ClientConnection | undefined, record: EventRe
 
   for (const note of notesOf(record)) {
     if (note.type === 'client-dials') {
-      const { session = NO_SESSION, longestAttempt = null } = connection ?? {};
-      const { id: since, at: dialedAt } = record;
+      const { session = NO_SESSION, timedOutOn = null } = connection ?? {};
       connection = {
         server: note.server,
-        since,
+        since: record.id,
         session,
         link: -1,
         lastError: 'OK',
         pause: null,
-        dialedAt,
-        longestAttempt,
+        timedOutOn,
       };
     } else if (connection !== undefined) {
       connection = applyClientNote(connection, note, record);
@@ -155,27 +151,17 @@ function advanceConnection(before: ClientConnection | undefined, record: EventRe
 }
 
 function applyClientNote(connection: ClientConnection, note: EventNote, { id, at }: EventRecord): ClientConnection {
-  if (note.type === 'client-session') {
-    return { ...connection, session: note.session, dialedAt: null, longestAttempt: null };
-  }
-
-  if (note.type === 'client-attempt-failed' || note.type === 'client-expired') return endAttempt(connection, at);
-  if (note.type === 'node-paused') return { ...connection, pause: id, dialedAt: null };
+  if (note.type === 'client-session') return { ...connection, session: note.session, timedOutOn: null };
+  if (note.type === 'node-paused') return { ...connection, pause: id };
   if (note.type === 'node-resumed') return { ...connection, resumedAt: at };
+
+  const isTimeout = note.type === 'client-attempt-failed' && note.why === 'connect-timeout';
+  if (isTimeout) return { ...connection, timedOutOn: note.server };
 
   // CONNECTIONLOSS comes from the client's own library.
   const isNewError =
     note.type === 'client-returned' && note.error !== 'CONNECTIONLOSS' && note.error !== connection.lastError;
   return isNewError ? { ...connection, lastError: note.error } : connection;
-}
-
-function endAttempt(connection: ClientConnection, now: number): ClientConnection {
-  const { server, dialedAt, longestAttempt } = connection;
-  if (dialedAt === null) return connection;
-
-  const durationUs = now - dialedAt;
-  const isLongest = durationUs > (longestAttempt?.durationUs ?? 0);
-  return { ...connection, dialedAt: null, longestAttempt: isLongest ? { server, durationUs } : longestAttempt };
 }
 
 function findClose(

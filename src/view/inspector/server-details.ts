@@ -6,6 +6,7 @@ import { sortedKeys } from '../../base/table.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { noZxid, zxidText, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import { isRunning } from '../../ensemble/health.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { specOfServer } from '../../ensemble/server-program.ts';
 import { logView, findServer, serverView } from '../../ensemble/views.ts';
@@ -237,12 +238,12 @@ function learnerRow(
  * off.
  */
 function isFollowing(ensemble: Ensemble, node: number, leader: number): boolean {
-  const { power, paused, state } = serverView(ensemble, node);
+  const { state } = serverView(ensemble, node);
   const refs = findServer(ensemble, node)?.refs;
   const isInReach = ensemble.servers.some(
     (each) => each.sid === leader && canRoundTrip(ensemble.world, each.node, node),
   );
-  const isLearner = power === 'up' && !paused && isInReach && (state === 'FOLLOWING' || state === 'OBSERVING');
+  const isLearner = isRunning(ensemble.world, node) && isInReach && (state === 'FOLLOWING' || state === 'OBSERVING');
   return isLearner && refs !== undefined && peek(ensemble.world.parts, refs.learner).leader === leader;
 }
 

@@ -10,6 +10,7 @@ import { serverView } from '../../ensemble/views.ts';
 import type { SyncMode } from '../../zookeeper/zab/note.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
 import { configsKnownToServer, quorumSize } from '../facts/membership.ts';
+import { peerRoleOf } from '../facts/processes.ts';
 import { filterHighlights, highlightsSinceLastCrash, type LessonHighlight } from '../record/highlights.ts';
 import { findLoggedTxn, type LogHistory } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
@@ -107,9 +108,9 @@ export function ackCount(
   logs: LogHistory,
   server: ServerHandle,
 ): AckCount | null {
-  const { power, state, currentEpoch } = serverView(ensemble, server.node);
-  if (power !== 'up' || state !== 'LEADING') return null;
+  if (peerRoleOf(ensemble.world, server.node) !== 'leader') return null;
 
+  const { currentEpoch } = serverView(ensemble, server.node);
   const { voters } = configsKnownToServer(ensemble, server).current.verifier;
   const count = (zxid: number, sids: readonly number[], committedAt: number | null): AckCount => ({
     committedAt,

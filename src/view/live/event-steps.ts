@@ -1,6 +1,7 @@
 /** The steps that come from the event log: faults, and the important key events that no other step tells. */
 
 import { notesOf, type EventNote } from '../../actions/note.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -213,7 +214,10 @@ function isImportant(
     case 'client-state':
       return note.state !== 'CONNECTED' && note.why !== 'opened';
     case 'client-session':
-      return note.how === 'reattached' || [...sessionOwners.values()].includes(node);
+      return (
+        note.how === 'reattached' ||
+        sessionRecordOf(ensemble.world).known.filter(({ client }) => client === node).length > 1
+      );
     case 'left-role':
       return (
         note.why !== 'stopped' &&

@@ -17,7 +17,7 @@ import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { findSessionTimeout } from '../causes/session-timeout.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
-import { sessionOwnerName } from '../record/session-owners.ts';
+import { recordedOwnerName } from '../record/session-owners.ts';
 import type { NextStep, Step, StepHistory } from './steps.ts';
 
 /** Why a session is no longer its client's: the client declared it expired, or has opened another. Null if it still is. */
@@ -65,7 +65,7 @@ export function expiryStep(
     const epoch = serverView(ensemble, node).currentEpoch;
     const names = makeNameLookup(ensemble);
     const owner = eventLog.sessionOwners.get(session);
-    const client = owner === undefined ? sessionOwnerName(ensemble, session) : names.node(owner);
+    const client = recordedOwnerName(ensemble, eventLog.sessionOwners, session);
     const old = owner === undefined ? null : findWhyOld(ensemble, eventLog, owner, session);
     return {
       sequence: { topic: 'expiry', first: id, count: 2, isBrief: false, session },
@@ -114,13 +114,13 @@ export function overtakenExpiryStep({ live, commits }: EventLog, ensemble: Ensem
   return { sequence, index: sequence.count, facts: { kind: 'event', sentence }, isQuiet: true };
 }
 
-function localExpiryStep({ expiries, live }: EventLog, ensemble: Ensemble): NextStep | null {
+function localExpiryStep({ expiries, live, sessionOwners }: EventLog, ensemble: Ensemble): NextStep | null {
   const { id, node } = ensemble.world.record;
   const expiry = expiries.at(-1);
   if (expiry?.event !== id || !expiry.isLocal) return null;
 
   const names = makeNameLookup(ensemble);
-  const client = expiry.node === null ? sessionOwnerName(ensemble, expiry.session) : names.node(expiry.node);
+  const client = recordedOwnerName(ensemble, sessionOwners, expiry.session);
   const sentence = `${names.node(node)} expires ${client}’s local session. No other server knew it, so nothing is committed`;
   const sequence = { topic: 'event', first: id, count: 1, isBrief: false } as const;
   return {

@@ -6,12 +6,13 @@
 import { peek } from '../../base/parts.ts';
 import { epochOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { findWorkingQuorum, isRunning } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { serverView } from '../../ensemble/views.ts';
 import { packetsInFlight } from '../../kernel/network-faults.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { peerRoleOf } from '../facts/processes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -86,10 +87,10 @@ export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | nul
  * discarded is told afterward.
  */
 export function isTakingOver({ leaders }: FollowedHistory, ensemble: Ensemble): boolean {
-  const latest = leaders.at(-1);
-  return (
-    latest !== undefined && ensemble.world.now - latest.at < SUCCESSOR_US && !serverView(ensemble, latest.node).serving
-  );
+  const node = leaders.at(-1)?.node;
+  if (node === undefined || !isRunning(ensemble.world, node)) return false;
+
+  return peerRoleOf(ensemble.world, node) === 'leader' && !serverView(ensemble, node).serving;
 }
 
 function findOutcome(

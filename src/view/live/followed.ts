@@ -83,13 +83,7 @@ export interface FollowedHistory {
   /** The events that sent a message of a request, a watch, an expiry, or a learner's synchronization. */
   readonly sends: { readonly event: number }[];
   /** Each new leader, with the end of the history that it established. */
-  readonly leaders: {
-    readonly event: number;
-    readonly at: number;
-    readonly node: number;
-    readonly epoch: number;
-    readonly history: Zxid;
-  }[];
+  readonly leaders: { readonly event: number; readonly node: number; readonly epoch: number; readonly history: Zxid }[];
 }
 
 /**
@@ -216,15 +210,9 @@ function recordNote(history: StepHistory, ensemble: Ensemble, note: EventNote): 
   // A standalone server takes over from itself when it restarts.
   const isStandalone = ensemble.servers.length === 1;
   if (note.type === 'established') {
-    followed.leaders.push({ event, at: ensemble.world.now, node, epoch: note.epoch, history: note.history });
+    followed.leaders.push({ event, node, epoch: note.epoch, history: note.history });
   } else if (isStandalone && note.type === 'serving' && note.serving) {
-    followed.leaders.push({
-      event,
-      at: ensemble.world.now,
-      node,
-      epoch: 0,
-      history: serverView(ensemble, node).lastProcessedZxid,
-    });
+    followed.leaders.push({ event, node, epoch: 0, history: serverView(ensemble, node).lastProcessedZxid });
   } else if (note.type === 'broadcast') {
     const { txn } = note;
     const sequence = findCall(followed, txn.session, txn.cxid)?.sequence ?? findExpiry(history, txn);

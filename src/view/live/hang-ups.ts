@@ -27,9 +27,6 @@ export interface Disconnection {
   readonly hangUp: HangUp | null;
 }
 
-/** A server that refuses a client does so at once, so an attempt of this length was left unanswered. */
-const LONG_ATTEMPT_US = 1_000_000;
-
 /** Returns null unless the latest event's note is about a connection that timed out, or that ended for a known reason. */
 export function tellDisconnection(
   run: RecordedRun & { readonly evidence: EventLog },
@@ -75,14 +72,10 @@ export function tellGivingUp(
     return null;
   }
 
-  const attempt = connections.clients.get(handle.node)?.longestAttempt ?? null;
-  const wait =
-    attempt === null || attempt.durationUs < LONG_ATTEMPT_US
-      ? null
-      : { ...attempt, server: names.node(attempt.server) };
-
+  const silent = connections.clients.get(handle.node)?.timedOutOn ?? null;
   const client = peek(world.parts, handle.client);
-  return describeGivingUp({ timeoutMs: client.timeoutMs, limitMs: expirationTimeoutMs(client) }, wait);
+  const limits = { timeoutMs: client.timeoutMs, limitMs: expirationTimeoutMs(client) };
+  return describeGivingUp(limits, silent === null ? null : names.node(silent));
 }
 
 function findSharedCause({ reason, departure }: ExplainedLoss): HangUpCause | null {

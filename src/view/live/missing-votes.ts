@@ -3,14 +3,17 @@
  * silence each time, so a vote that was missed once can stay missing for long.
  */
 
+import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listVoters } from '../../ensemble/health.ts';
 import { serverContextOf } from '../../ensemble/views.ts';
-import { localTimeAt } from '../../kernel/clock.ts';
+import { headOf } from '../../kernel/link-index.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
-import { clockOf } from '../../kernel/node-index.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
+import type { World } from '../../kernel/world.ts';
 import { haveDelivered } from '../../zookeeper/zab/quorum-cnx-manager.ts';
+import { RECV_WORKER, SEND_WORKER, WORKER_RECEIVER, WORKER_SENDER } from '../../zookeeper/zab/thread-kinds.ts';
 import { receivedVote, voteFrom, votesAgree } from '../../zookeeper/zab/vote-set.ts';
 
 /** Its times are by the sender's clock. */
@@ -24,24 +27,25 @@ export interface MissingVote {
   readonly willResend: boolean;
 }
 
-/** A vote that's younger than this is probably on its way. */
-const IN_FLIGHT_US = 100_000;
+/** A vote passes through these threads, on one side of its link or the other. */
+const MESSENGERS = [WORKER_SENDER, SEND_WORKER, RECV_WORKER, WORKER_RECEIVER];
 
 /** Returns the votes that some of these running servers lack, although they're in contact with the sender. */
-export function listMissingVotes(ensemble: Ensemble, servers: readonly ServerHandle[], time: number): MissingVote[] {
+export function listMissingVotes(ensemble: Ensemble, servers: readonly ServerHandle[]): MissingVote[] {
   const { world } = ensemble;
   const looking = listVoters(ensemble, servers).filter(
     ({ refs }) => peek(world.parts, refs.election).stage === 'looking',
   );
 
   return looking.flatMap((sender) => {
-    const { deadline, notTimeoutUs, sentAt } = peek(world.parts, sender.refs.election);
-    const isInFlight = localTimeAt(clockOf(world, sender.node), time) - sentAt < IN_FLIGHT_US;
-    if (deadline === null || isInFlight) return [];
+    const { deadline, notTimeoutUs } = peek(world.parts, sender.refs.election);
+    if (deadline === null) return [];
 
     const receiver = looking.find((each) => each !== sender && lacksVote(ensemble, each, sender));
+    if (receiver === undefined || isVoteOnItsWay(world, sender.node, receiver)) return [];
+
     const willResend = haveDelivered(peek(world.parts, sender.refs.cnx));
-    return receiver === undefined ? [] : { sender, receiver, deadline, lengthUs: notTimeoutUs, willResend };
+    return { sender, receiver, deadline, lengthUs: notTimeoutUs, willResend };
   });
 }
 
@@ -61,4 +65,21 @@ function lacksVote(ensemble: Ensemble, receiver: ServerHandle, sender: ServerHan
 
   const heard = voteFrom(own.recvset, sender.sid);
   return heard === null || !votesAgree(heard, receivedVote(proposal, sender.sid, 'LOOKING', 0));
+}
+
+/** Whether a link or a thread is carrying an election's message between the two. One that TCP must resend isn't. */
+function isVoteOnItsWay(world: World, sender: number, receiver: ServerHandle): boolean {
+  if (peek(world.parts, receiver.refs.election).recvqueue.length > 0) return true;
+
+  const threads = [sender, receiver.node].flatMap((node) => [
+    ...peek(world.parts, nodeOf(world, node).part).threads.values(),
+  ]);
+  return threads.some((ref) => {
+    const { kind, node, mailbox, todo, reading } = peek(world.parts, ref);
+    if (!MESSENGERS.includes(kind)) return false;
+    if (lengthOf(mailbox) > 0 || todo.length > 0) return true;
+
+    const next = node === receiver.node ? headOf(world, reading, node) : null;
+    return next !== null && next.held === null && next.isResent !== true;
+  });
 }

@@ -1,10 +1,8 @@
 /** Picks the stalls that count as an outage on the timeline and in the caption. */
 
+import { CONNECTING_MAX_US } from '../../measurements/outages.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { stallsSince, type Stall } from './requests.ts';
-
-/** A client that starts before the servers sleeps for up to two seconds before it tries them again. */
-const FIRST_CONNECTION_MAX_US = 3_000_000;
 
 /** Like `stallsSince`, but without a healthy run's wait for a client's first session. */
 export function outagesSince(eventLog: EventLog, since: number, id: number, time: number): Stall[] {
@@ -12,7 +10,7 @@ export function outagesSince(eventLog: EventLog, since: number, id: number, time
 }
 
 function isFirstConnection({ live: { faults, requests }, entries }: EventLog, { from, to }: Stall): boolean {
-  if (to - from > FIRST_CONNECTION_MAX_US || faults.actions.some(({ at, isRepair }) => !isRepair && at < to)) {
+  if (to - from > CONNECTING_MAX_US || faults.actions.some(({ at, isRepair }) => !isRepair && at < to)) {
     return false;
   }
 

@@ -1,9 +1,11 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
 
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import { findLatestSession } from '../../actions/session-record.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import { firstIndexBeyond } from '../../base/binary-search.ts';
 import { peek } from '../../base/parts.ts';
-import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import type { ClientHandle, Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import {
   absentServers,
   isQuorum,
@@ -13,9 +15,9 @@ import {
   type Absence,
   type WorkingQuorum,
 } from '../../ensemble/health.ts';
-import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, isRemoved, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import type { World } from '../../kernel/world.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
 import { configsKnownToServer, listDestroyedVoters } from '../facts/membership.ts';
 import type { RunMoment } from '../facts/session-deadline.ts';
@@ -68,7 +70,6 @@ export type Condition =
       readonly isFragile: boolean;
       /** Whether every client that was ever started is connected. */
       readonly areClientsConnected: boolean;
-      readonly isAnyClientConnected: boolean;
     };
 
 /** A server is behind if it lacks a write that was committed this long ago. */
@@ -120,17 +121,7 @@ export function findCondition(
   // Without a working leader, it doesn't matter who waits to reach a server. With one, an old leader's step-down doesn't.
   const ignored: readonly Countdown['kind'][] = quorum === null ? ['connection', 'joining'] : ['leader'];
   const { world } = ensemble;
-  const clients = ensemble.clients.filter(({ node, client }) => {
-    const own = peek(world.parts, client);
-    const traffic = clientTraffic(own, world.now);
-    // A workload opens a new session at its next request.
-    const willReopen = own.state === 'CLOSED' && traffic !== null && traffic.rate !== 0;
-    return (
-      isRunning(world, node) &&
-      !isFrozen(world, node) &&
-      (willReopen || (own.state === 'CONNECTING' && own.hasSeenReadWrite))
-    );
-  });
+  const clients = ensemble.clients.filter((client) => isReconnecting(world, client));
 
   // Reconnecting routinely takes a second or two, so the session is worth a mention only once half of its time is gone.
   const isRoutine = ({ kind, node, endsAt, lengthUs }: Countdown): boolean =>
@@ -167,11 +158,9 @@ export function findCondition(
   ];
   const isFragile = needed.length === members.length && absent.length > 0;
   const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
-  const connected = started.filter(
+  const areClientsConnected = started.every(
     ({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED',
   );
-  const areClientsConnected = connected.length === started.length;
-  const isAnyClientConnected = connected.length > 0 || realClients(ensemble).length > 0;
   const servers = members.length - laggards.length;
   return {
     kind: 'working',
@@ -180,8 +169,19 @@ export function findCondition(
     absent: [...absent, ...laggards],
     isFragile,
     areClientsConnected,
-    isAnyClientConnected,
   };
+}
+
+/** Whether a client that has had a session is on its way back, with that session or with a new one. */
+function isReconnecting(world: World, { node, client }: ClientHandle): boolean {
+  if (!isRunning(world, node) || isFrozen(world, node)) return false;
+
+  const own = peek(world.parts, client);
+  if (own.state === 'CONNECTING') return findLatestSession(sessionRecordOf(world), node) !== undefined;
+
+  // A workload opens a new session at its next request.
+  const traffic = clientTraffic(own, world.now);
+  return own.state === 'CLOSED' && traffic !== null && traffic.rate !== 0;
 }
 
 function heldUpCondition(ensemble: Ensemble, holdup: Holdup): Condition {

@@ -52,7 +52,7 @@ import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { laneHistoryUpTo, makeLaneHistory, recordLaneHistory, type LaneHistory } from './lane-history.ts';
 import { logHistoryUpTo, makeLogHistory, recordLogHistory, type LogHistory } from './log-history.ts';
 import { metricsUpTo, makeMetricSeries, recordMetrics, type MetricSeries } from './metrics.ts';
-import { indexContact, type ContactsBySession } from './session-contacts.ts';
+import { findRequestedSession, indexContact, type ContactsBySession } from './session-contacts.ts';
 import { recordTranscript, transcriptUpTo, type Transcript } from './transcript.ts';
 import { recordVotes, type VoteEvent } from './votes.ts';
 
@@ -209,6 +209,8 @@ export function logEvent(
   recordConnections(eventLog.connections, ensemble);
   const contact = eventLog.hearings.at(-1);
   if (contact?.event === record.id) indexContact(eventLog.contactsBySession, contact);
+  const requested = findRequestedSession(ensemble);
+  if (requested !== null) claimSession(eventLog, requested.session, requested.node);
   recordMetrics(eventLog.figures, ensemble);
   if (record.notes.length === 0 && !record.isExit && !isLastEvent(ensemble)) {
     const mayHaveStep = record.effect?.type === 'send' || (isDelivery(record.input) && hasPrograms(ensemble));
@@ -262,14 +264,16 @@ export function logEvent(
   recordKeyEvent(eventLog, { ...entry, notes: notes.filter((note) => !routine.includes(note)) }, ensemble, trace);
   addTrafficToRows(eventLog.rows, routine, ended, ensemble);
   for (const note of notes) {
-    if (note.type === 'client-session') {
-      eventLog.sessionOwners.set(note.session, record.node);
-      eventLog.sessionClaims.push({ event: record.id, session: note.session, node: record.node });
-    }
+    if (note.type === 'client-session') claimSession(eventLog, note.session, record.node);
     if (note.type === 'client-returned' && note.operation.op === 'reconfig') {
       eventLog.reconfigResults.push({ event: record.id, error: note.error });
     }
   }
+}
+
+function claimSession({ sessionOwners, sessionClaims, upTo }: EventLog, session: string, node: number): void {
+  sessionOwners.set(session, node);
+  sessionClaims.push({ event: upTo, session, node });
 }
 
 function recordKeyEvent(eventLog: EventLog, entry: EventLogEntry, ensemble: Ensemble, trace: Trace): void {

@@ -58,6 +58,8 @@ export interface RequestLife {
   drop?: Stage & { readonly rule: number };
   /** The library's answer, which may be an error of its own, such as CONNECTIONLOSS. */
   reply?: Noted<'client-returned'>;
+  /** The event that handed the reply to its caller. Whatever a program does in that event follows from the reply. */
+  handledIn?: number;
 }
 
 type RequestTrace = NoteOf<'client-invoked' | 'client-returned'> | Txn;
@@ -111,6 +113,7 @@ export function originOf({ origins }: RequestRecord, node: number, call: number)
 export function recordRequests(requests: RequestRecord, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   recordInput(requests, ensemble);
+  recordHandover(requests, record);
   for (const note of notesOf(record)) recordNote(requests, stageOf(record), note);
   recordSend(requests, record);
   recordHolds(requests, ensemble.world);
@@ -163,6 +166,12 @@ function recordInput(requests: RequestRecord, ensemble: Ensemble): void {
   const { pendingSyncs } = peek(ensemble.world.parts, serverAt(ensemble, record.node).refs.leader);
   const pending = pendingSyncs.find((each) => findRequestIn(requests, each.request) === request);
   if (pending !== undefined) request.pendingSync = { ...stageOf(record), zxid: pending.zxid };
+}
+
+function recordHandover({ byCall }: RequestRecord, { id, node, input }: EventRecord): void {
+  const isHandover = input?.type === 'finished' || input?.type === 'sequence-finished';
+  const request = isHandover && 'call' in input ? byCall.get(`${node} ${String(input.call)}`) : undefined;
+  if (request?.reply !== undefined) request.handledIn = id;
 }
 
 /** Servers pass a request on by itself, or as the `request` of another item. */

@@ -7,6 +7,7 @@
 import { peek } from '../../base/parts.ts';
 import { keyOf, kindOf } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isSimulatedClient } from '../../ensemble/memory.ts';
 import { isServer, findServer } from '../../ensemble/views.ts';
 import { linkOf } from '../../kernel/link-index.ts';
 import type { EventRecord } from '../../kernel/world.ts';
@@ -62,6 +63,22 @@ export function recordSessionContacts(hearings: SessionContact[], ensemble: Ense
 
   const learner = linkOf(ensemble.world, linkRead(record))?.ends.find((end) => end.node !== node)?.node ?? -1;
   hearings.push({ event, at, node, learner, touches, word: packet.type });
+}
+
+/**
+ * Returns the session that a server has begun to open in the latest event, and the client that asked for it. That
+ * client may never learn of it.
+ */
+export function findRequestedSession(ensemble: Ensemble): { session: string; node: number } | null {
+  const { world } = ensemble;
+  const packet = packetReadByEvent(world.record);
+  const isForNewSession =
+    packet !== null && isClientPacket(packet) && packet.type === 'CONNECT' && packet.session === NO_SESSION;
+  if (!isForNewSession) return null;
+
+  const session = findReadConnection(ensemble)?.session ?? NO_SESSION;
+  const node = linkOf(world, linkRead(world.record))?.ends[0].node;
+  return session !== NO_SESSION && node !== undefined && isSimulatedClient(world, node) ? { session, node } : null;
 }
 
 export function isAbout({ touches }: SessionContact, session: string): boolean {

@@ -38,6 +38,8 @@ export interface VoteComparison {
   readonly isByOrder: boolean;
   /** What gave that other result. */
   readonly overriddenBy?: VoteOverride;
+  /** Whether the losing vote is from before its candidate's present epoch, as a new connection can bring. */
+  readonly isLoserOld: boolean;
   /** Whether the server is still looking and still holds the vote that came out of this comparison. */
   readonly isCurrent: boolean;
 }
@@ -100,7 +102,7 @@ export function electionViewModel(
     ];
   });
 
-  const comparisons = comparisonsUpTo(votes, world.events, ballots, names).map((comparison) =>
+  const comparisons = comparisonsUpTo(ensemble, votes, ballots, names).map((comparison) =>
     comparison.isByOrder
       ? comparison
       : { ...comparison, overriddenBy: findOverride(ensemble, comparison, hasOwnVoteOrder) },
@@ -119,12 +121,15 @@ function findOverride(
 }
 
 function comparisonsUpTo(
+  { world, servers }: Ensemble,
   votes: readonly VoteEvent[],
-  cursor: number,
   ballots: readonly VoteTally[],
   names: NameLookup,
 ): VoteComparison[] {
-  const end = countUpToEvent(votes, cursor);
+  const isOld = ({ leader, peerEpoch }: Vote): boolean =>
+    servers.some(({ sid, refs }) => sid === leader && peek(world.parts, refs.peer).currentEpoch > peerEpoch);
+
+  const end = countUpToEvent(votes, world.events);
   const comparisons: VoteComparison[] = [];
   /** Servers whose earlier comparisons belong to a past round, and servers whose vote has changed since. */
   const past = new Set<number>();
@@ -156,6 +161,7 @@ function comparisonsUpTo(
         isAdopted,
         field: mine.peerEpoch !== theirs.peerEpoch ? 'epoch' : mine.zxid !== theirs.zxid ? 'zxid' : 'sid',
         isByOrder: voteBeats(theirs, mine) === isAdopted,
+        isLoserOld: isOld(isAdopted ? mine : theirs),
         isCurrent: !changed.has(node) && ballots.some((ballot) => ballot.node === node),
       });
       if (isAdopted) changed.add(node);

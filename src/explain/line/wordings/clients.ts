@@ -31,7 +31,7 @@ interface LiveSession extends Session {
   readonly reset: { readonly at: number; readonly isStandalone: boolean } | null;
 }
 
-/** What had happened to the leader since it last heard of the session. */
+/** What stood between the leader and the session's latest heartbeat, if anything did. */
 interface Unrelayed extends Connection {
   readonly leader: string;
   readonly wasPaused: boolean;
@@ -85,8 +85,7 @@ function describeUnrelayed(facts: Unrelayed | { leader: string; pausedUs: number
   }
 
   const { client, server, leader, wasPaused, wasCut } = facts;
-  const faults = [...(wasPaused ? ['paused'] : []), ...(wasCut ? [`cut off from ${server}`] : [])];
-  const why = faults.length === 0 ? '' : `had been ${faults.join(' and ')} and `;
+  const why = wasPaused ? 'had been paused and ' : wasCut ? `had been cut off from ${server} and ` : '';
   return `${client} was healthy and connected to ${server}, because the leader, ${leader}, ${why}didn't get its heartbeats in time`;
 }
 

@@ -29,8 +29,8 @@ const LOOPS_MAX = 3;
 const READ_LOOPS_MAX = 6;
 /** After a disturbance, playback pauses for at most this many requests and watch events. */
 const HOLDS_MAX = 10;
-/** A caller that fails with several peers within this time is looking for one that works. */
-const RETRY_US = 2_000_000;
+/** Next stops only once at similar steps, or at a caller's failed calls, within this time. */
+const SERIES_US = 2_000_000;
 
 /** Records the latest event of a run with programs, and returns its step. */
 export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
@@ -187,7 +187,7 @@ function isPartial(
  * failed calls.
  */
 function isMinor({ steps }: LiveHistory, facts: ProcessFacts): boolean {
-  const start = steps.findLastIndex((step) => facts.since - step.at > RETRY_US || step.facts.kind === 'fault');
+  const start = steps.findLastIndex((step) => facts.since - step.at > SERIES_US || step.facts.kind === 'fault');
   const latest = steps.slice(start + 1).filter(isProcessStep);
   const [act, ...others] = facts.acts;
   if (act.kind !== 'call' || others.length > 0) return latest.some((step) => areAlike(step.facts, facts));

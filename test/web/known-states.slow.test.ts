@@ -1,0 +1,86 @@
+// Captions and cards say what the engine's state shows, however long things take.
+
+import { expect, test } from 'vitest';
+import { listMissingVotes } from '../../src/view/live/missing-votes.ts';
+import { statusCaptions } from '../../web/text/captions.ts';
+import { voteWordings } from '../../web/text/election.ts';
+import { stepText } from '../../web/text/steps.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { openLive, playTo } from './live-run.ts';
+import { NOTHING } from './moment.ts';
+
+type Line = readonly [second: number, line: object];
+
+function play(lines: readonly Line[], servers = 3): Session {
+  return lines.reduce((session, [second, line]) => playTo(session, second, line), openLive(servers));
+}
+
+function captionAt(session: Session, second: number): string {
+  return statusCaptions(frameAt(playTo(session, second), NOTHING))[0].text;
+}
+
+const WITHOUT_FOLLOWERS: Line[] = [
+  [4, { pause: 's2' }],
+  [6, { kill: 's1' }],
+  [8, { start: 's1' }],
+];
+
+test('a DIFF that brings only outstanding proposals isn’t called empty', () => {
+  const session = playTo(play([...WITHOUT_FOLLOWERS, [10, { resume: 's2' }]]), 11);
+  const sentences = activeBranch(session).eventLog.live.steps.map(({ facts }) => stepText(facts, false));
+
+  expect(sentences.findLast((text) => text.includes('DIFF'))).toMatch(
+    /^s1 is missing nothing committed, but s3’s DIFF brings \d uncommitted proposals\.$/,
+  );
+});
+
+test('a card says when its server has compared its vote with one from an earlier epoch', () => {
+  const cardOf = (session: Session, node: number): string | undefined => {
+    const { servers, election } = frameAt(session, NOTHING).stage;
+    const { name, vote } = servers[node]!;
+    const comparison = election.comparisons.find((each) => each.node === node && each.isCurrent);
+    return voteWordings(name, vote!.for, vote!.for, comparison)[0];
+  };
+
+  expect(cardOf(playTo(play(WITHOUT_FOLLOWERS), 9), 0)).toBe('votes for itself: s3’s vote is old');
+  expect(cardOf(playTo(play([[4, { kill: 's3' }]]), 4.1), 0)).toBe('votes for s2: ID 2 > 1');
+});
+
+test('a follower that can reach its new leader isn’t said to wait for TCP', () => {
+  const session = play(
+    [
+      [3, { hold: { type: 'NEWLEADER', to: 's2' }, for: '30s' }],
+      [4, { partition: [['s5', 'bob']] }],
+      [16, { heal: 'all' }],
+    ],
+    5,
+  );
+
+  expect(frameAt(playTo(session, 16.01), NOTHING).stage.servers[1]).toMatchObject({
+    role: 'following',
+    serving: false,
+  });
+  expect(captionAt(session, 16.01)).toMatch(/^s5 is waiting for TCP/);
+});
+
+test('slow writes aren’t called stuck, but those that can’t get through are', () => {
+  const session = play([[4, { network: { latency: '400ms' } }]]);
+  expect([5.6, 6, 6.3].map((second) => captionAt(session, second)).join()).not.toContain('stuck');
+
+  playTo(session, 8, { pause: ['s1', 's2'] });
+  expect(captionAt(session, 11)).toMatch(/^Writes are stuck\./);
+});
+
+test('a vote isn’t missing while it crosses a slow link', () => {
+  const session = play([
+    [3, { network: { latency: '900ms' } }],
+    [4, { kill: 's3' }],
+  ]);
+
+  const missing = Array.from({ length: 8 }, (_, i) => {
+    const { ensemble } = playTo(session, 5 + i / 10).cursor;
+    return listMissingVotes(ensemble, ensemble.servers.slice(0, 2)).map(({ sender }) => sender.name);
+  });
+  expect(missing.flat()).toEqual([]);
+});
