@@ -389,3 +389,15 @@ test('the steps show the write that a failed read reflects, and whose znode it r
   const theft = titles.findIndex((title) => title.startsWith('thief: delete'));
   expect(titles[theft - 1]).toMatch(/^holder: create/);
 });
+
+test.for([
+  ['', true],
+  ['await zk.sleep(0);', false],
+] as const)('an answer follows from a failed request only if nothing comes between them: "%s"', ([pause, isTold]) => {
+  const steps = stepsOf(`
+    export async function sender(zk) { await zk.sleep(500); await zk.call('store', 1); zk.assert(false, '/gone/a is missing'); }
+    export function store(zk) {
+      zk.onCall(async () => { try { await zk.create('/gone/a'); } catch { ${pause} } return 'done'; });
+    }`);
+  expect(JSON.stringify(steps).includes('Then store answers')).toBe(isTold);
+});

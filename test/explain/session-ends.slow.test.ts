@@ -162,3 +162,16 @@ test.for(['isolate: a', 'pause: a', 'kill: all'])(
     expect(whyOf('{ a: ls /, expect: ok }')).toBe(cause);
   },
 );
+
+test("a cut that was over before the last heartbeat isn't why the leader missed it", () => {
+  const { cause } = explainScript('clients: [{ name: a, timeout: 4s, servers: s1 }]\ntiming: simple', [
+    'until: a is connected',
+    '{ drop: { type: PING, from: s1 }, for: 8s }',
+    'wait: 1s',
+    '{ cut: s1 <> s3, for: 10ms }',
+    'wait: 7s',
+    'check: no sessions expired',
+  ]);
+  expect(cause).toContain("didn't get its heartbeats in time");
+  expect(cause).not.toContain('cut off');
+});

@@ -253,3 +253,12 @@ test.for([
   const steps = clientSteps({ ...gatherEvidence(replayed), clients: ensemble.clients.map(({ node }) => node) });
   expect(steps.map(({ title }) => title)).toContain(`${expected} a's session`);
 });
+
+test('a reconfig is told as a reconfig, and not as a write of /zookeeper/config', () => {
+  const { cause, steps } = explainScript(
+    'ensemble: { servers: 3, reconfigEnabled: true, skipACL: true }\nclients: [{ name: op, servers: s1, timeout: 30s }]',
+    ['{ op: reconfig -remove 3, expect: ok }'],
+  );
+  expect(steps.map(({ subject, text }) => `${subject} ${text}`)).toContain('op reconfig (1.2)');
+  expect(cause).not.toContain('left the quorum');
+});

@@ -6,6 +6,7 @@ import { statusCaptions } from '../../web/text/captions.ts';
 import { voteWordings } from '../../web/text/election.ts';
 import { stepText } from '../../web/text/steps.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { openLive, playTo } from './live-run.ts';
 import { NOTHING } from './moment.ts';
@@ -83,4 +84,15 @@ test('a vote isn’t missing while it crosses a slow link', () => {
     return listMissingVotes(ensemble, ensemble.servers.slice(0, 2)).map(({ sender }) => sender.name);
   });
   expect(missing.flat()).toEqual([]);
+});
+
+test('writes are no longer stuck once no client tries to write', () => {
+  const text = 'clients: [{ name: alice, servers: s1 }]\nscript: [until: alice is connected]';
+  const session = openSession({ text, file: 'one-write.yaml', seed: '1' });
+  playTo(session, 4, { pause: 's1' });
+  playTo(session, 4, { alice: 'create /a' });
+  expect(captionAt(session, 6)).toMatch(/^Writes are stuck\./);
+
+  playTo(session, 6, { kill: 's1' });
+  expect(captionAt(session, 6.2)).not.toContain('stuck');
 });

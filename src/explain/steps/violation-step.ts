@@ -10,7 +10,7 @@ import { parentPath } from '../../properties/history/znode-history.ts';
 import { describeResult } from '../../text/narration/operations.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
-import { nextTxn, readLogFrom } from '../../zookeeper/zab/txn-log.ts';
+import { hasRecord } from '../../zookeeper/zab/txn-log.ts';
 import { subjectAndVerb, quoteZnodeData, type StepCandidate } from './candidate.ts';
 import { findFatalGap, unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
@@ -158,7 +158,8 @@ function describeMissingTxn(evidence: ViolationEvidence, zxid: Zxid): DamageDesc
   const onDisk = currentServers(ensemble).flatMap(({ node }) =>
     logView(ensemble, node).some((each) => each.zxid === zxid) ? [node] : [],
   );
-  const holders = onDisk.filter((node) => canReadRecord(evidence, node, zxid));
+  // It reads the log as recovery does, which stops at a partial or damaged record.
+  const holders = onDisk.filter((node) => hasRecord(serverContextOf(evidence.ensemble, node), zxid));
   const unreadable = onDisk.filter((node) => !holders.includes(node));
   const losses = [...notesOfType(history, 'truncated'), ...notesOfType(history, 'node-down')].filter(({ log }) =>
     log?.lost.includes(zxid),
@@ -196,16 +197,6 @@ function describeMissingTxn(evidence: ViolationEvidence, zxid: Zxid): DamageDesc
   );
   const sentences = [...laterLossSentences(evidence, zxid), ...znode.sentences, ...damage, ...(isLost ? copies : [])];
   return { marks: [...records, ...znode.marks], sentences };
-}
-
-/** Reads the log as recovery does, which stops at a partial or damaged record. */
-function canReadRecord({ ensemble }: ViolationEvidence, node: number, zxid: Zxid): boolean {
-  const ctx = serverContextOf(ensemble, node);
-  const reader = readLogFrom(ctx, zxid);
-  for (let txn = nextTxn(ctx, reader); txn !== null; txn = nextTxn(ctx, reader)) {
-    if (txn.zxid === zxid) return true;
-  }
-  return false;
 }
 
 /** Connects the transaction in the violation's title with the lost write that the steps follow. */

@@ -31,7 +31,7 @@ export type Fate =
   /** `leader` took over without it. `loggers` are the servers that had logged it. */
   | { readonly is: 'dropped'; readonly leader: string; readonly zxid: string; readonly loggers: readonly string[] };
 
-/** If a write's leader is gone, the next one decides what survives. A commit is only told without one after this long. */
+/** If a write's leader is gone, what its successor kept says more than the commit, so that waits for this long. */
 const SUCCESSOR_US = 2_000_000;
 /** Only this many of the oldest unsettled writes are checked after an event. */
 const CHECKED_MAX = 8;

@@ -94,8 +94,8 @@ const NO_REQUESTS: Tally = {
 
 /** Shorter stalls are ordinary latency, and aren't recorded. */
 const STALL_MIN_US = 100_000;
-/** A call outside a workload has no schedule, so one that follows within this time counts as a retry. */
-const RETRY_US = 1_500_000;
+/** A call outside a workload has no schedule, so unanswered calls that are this close share one stall. */
+const GAP_MAX_US = 1_500_000;
 
 export function makeRequestHistory(): RequestHistory {
   return {
@@ -224,7 +224,7 @@ export function stallsSince(history: RequestHistory, since: number, id: number, 
 
 function latestStall({ stalledSince, waitingWrites, triesUntil }: Tally, time: number): [Stall] | null {
   if (stalledSince === null) return null;
-  const isOver = waitingWrites === 0 && time - triesUntil > RETRY_US;
+  const isOver = waitingWrites === 0 && time - triesUntil > GAP_MAX_US;
   return [{ from: stalledSince, to: isOver ? triesUntil : time, isOver, hasResumed: false }];
 }
 

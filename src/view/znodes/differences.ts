@@ -21,7 +21,7 @@ export interface Differences {
 
 type Pair = readonly [ServerHandle, ServerHandle];
 
-/** A write counts as on its way for this long, which is enough to cross an ocean and be fsynced. */
+/** Younger differences are listed too, but get no emphasis, or a large tree would unfold with every write. */
 export const ON_ITS_WAY_US = 500_000;
 
 /** Compares each group's tree with the first group's. */
