@@ -69,3 +69,9 @@ test('a session that its client never learned of expires under the client’s na
   );
   expect(expiries(session).at(-1)).toBe('carol’s session expires.');
 });
+
+test('a client that stays cut off without a session doesn’t hide the state of the servers', () => {
+  const session = live(1, [4, { 'cut-off': 'bob' }]);
+  moveTo(session, { time: 25e6 });
+  expect(statusCaptions(frameAt(session, NOTHING))[0].text).toMatch(/^s3 leads, and all three servers are in sync\./);
+});

@@ -8,6 +8,7 @@ import { peek } from '../../base/parts.ts';
 import type { ClientHandle, Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import {
   absentServers,
+  isClientCutOff,
   isQuorum,
   isQuorumPossible,
   isRunning,
@@ -18,6 +19,7 @@ import {
 import { currentServers, isRemoved, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
+import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { isFrozen } from '../application/picture/stalls.ts';
 import { configsKnownToServer, listDestroyedVoters } from '../facts/membership.ts';
 import type { RunMoment } from '../facts/session-deadline.ts';
@@ -139,7 +141,15 @@ export function findCondition(
   const { leader, members } = quorum;
   if (isShuttingDown(world, leader.node)) return { kind: 'unnoticed', leader: leader.name, why: 'stopping' };
 
-  if (clients.length > 0) {
+  const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
+  const connected = started.filter(
+    ({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED',
+  );
+
+  // A client that's cut off and has lost its session may never be back, so it mustn't hide how the others fare.
+  const isAwaited = ({ node, client }: ClientHandle): boolean =>
+    connected.length === 0 || !isClientCutOff(ensemble, node) || peek(world.parts, client).session !== NO_SESSION;
+  if (clients.some(isAwaited)) {
     const dropped = clients.filter(({ client }) => !peek(world.parts, client).closing);
     const haveClosed = dropped.length === 0;
     return {
@@ -157,10 +167,7 @@ export function findCondition(
     ...destroyed.map(({ name }): AbsentServer => ({ name, why: 'destroyed' })),
   ];
   const isFragile = needed.length === members.length && absent.length > 0;
-  const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
-  const areClientsConnected = started.every(
-    ({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED',
-  );
+  const areClientsConnected = connected.length === started.length;
   const servers = members.length - laggards.length;
   return {
     kind: 'working',
