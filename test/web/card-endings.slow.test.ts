@@ -42,8 +42,8 @@ test.for([
   [[{ network: { loss: '40%' } }, 27, { network: { loss: '1%' } }, 20], /all links \(40% loss, then 1% loss\)/],
   [[{ network: { loss: '40%' } }, 0.1, { network: { loss: '1%' } }, 5], /all links \(1% loss\)\. Writes (?!stopped)/],
   [[{ hold: { type: 'COMMIT', to: 's1' } }, 0.1, { calm: 'all' }, 5], /Writes weren’t interrupted\./],
-  [[DOWN, 5, { start: 's1' }, 8], /possible for [\d.]+ s, until you started s1\./],
-  [[{ pause: 's3' }, 4, { resume: 's3' }, 5], /until you resumed s3\./],
+  [[DOWN, 5, { start: 's1' }, 8], /possible for [\d.]+ s\..* you started s1, which made a quorum possible again\./],
+  [[{ pause: 's3' }, 4, { resume: 's3' }, 5], /possible for 4 s\..* 4 s after s3 was paused, you resumed s3\.$/],
   [
     [{ partition: [['s3']] }, 20, { heal: 'all' }, 20],
     /20 s after s3 was isolated, you healed the network\. s3 rejoined and discarded 1\.15 and 1\.16/,
@@ -52,7 +52,7 @@ test.for([
     [NO_DNS, 4, { dns: { server: 's3', resolves: 'true' } }, 4],
     /^You broke s3’s DNS name\..*you restored s3’s DNS name\.$/,
   ],
-  [[{ disk: { server: 's2', slow: '100' } }, 10, { kill: 's1' }, 45], /Writes took up to/],
+  [[{ disk: { server: 's2', slow: '100' } }, 10, { kill: 's1' }, 45], /alice was interrupted, and writes took up to/],
 ] as const)('the card after %j matches %s', ([plan, pattern]) => {
   const card = cardOf(play(plan));
   expect([headlineText(card, null), ...listRemarks(card)].join(' ')).toMatch(pattern);
@@ -126,6 +126,7 @@ test.for([
 test('without traffic, a card says how long there was no quorum', () => {
   const session = openAtFault('basics/one-write');
   const card = cardOf(play([DOWN, 31, { alice: 'set /flag blue' }, 0.01, { calm: 'all' }, 20], session));
-  expect(headlineText(card, null)).toMatch(/No quorum was possible for 31 s\./);
+  expect(headlineText(card, null)).toMatch(/No write was possible for 31\.\d s\./);
+  expect(card.parts[0]).toEqual({ phase: 'no-quorum', durationUs: 31.01e6 });
   expect(lossesText(card)).not.toContain('waited');
 });

@@ -65,8 +65,8 @@ test('a comparison says which run passes its script, and its result covers the w
   const { scripts, costs } = compareWith(session, { branch: 0, since: null })!;
 
   expect(scripts).toEqual({ mine: { isOk: false, failed: 's1 serving' }, theirs: { isOk: true, failed: null } });
-  expect(costs!.mine.cards.map((card) => impactText(card).join(''))).toEqual(['Writes weren’t interrupted.']);
-  expect(costs!.theirs).toMatchObject({ cards: [], hasFault: false });
+  expect(impactText(costs!.mine.result!).join('')).toBe('Writes weren’t interrupted.');
+  expect(costs!.theirs.result).toBeNull();
 });
 
 test("comparing runs a copy of a shorter branch up to the cursor's time", () => {
@@ -308,10 +308,10 @@ test('branches with a fault each are compared as they are, by the figures of the
 
   const { headline, laterActions, myStage, costs, followed } = compareWith(session, { branch: 0, since: null })!;
   expect([headline!.question, laterActions, myStage]).toEqual(['“isolate s3” versus “kill s3”', 'kept', null]);
-  const figures = [isolated!, killed!].map(({ impact, downtime, parts }) => [{ impact, downtime, parts }]);
-  expect([costs!.mine.cards, costs!.theirs.cards]).toMatchObject(figures);
+  const figures = [isolated!, killed!].map(({ impact, downtime, parts }) => ({ impact, downtime, parts }));
+  expect([costs!.mine.result, costs!.theirs.result]).toMatchObject(figures);
   const { failed, unknown } = frameAt(session, NOTHING).live.score;
-  expect(costs!.mine).toMatchObject({ writes: { failed, unknown }, leader: isolated!.end.leader });
+  expect(costs!.mine).toMatchObject({ result: { writes: { failed, unknown } }, leader: isolated!.end.leader });
   expect(followed.find(({ subject }) => subject === 'alice')!.mine).toMatch(
     /^\d requests → CONNECTIONLOSS \(outcome unknown\); is disconnected/,
   );
@@ -325,8 +325,8 @@ test("with a fault in only one branch, the other's later actions are copied, and
   const { laterActions, costs } = compareWith(session, { branch: 0, since: null })!;
   expect(laterActions).toBe('copied');
   expect(costs).toMatchObject({
-    mine: { cards: [{ faults: [{ verb: 'kill' }] }] },
-    theirs: { cards: [], writes: null, leader: 's3' },
+    mine: { result: { faults: [{ verb: 'kill' }] } },
+    theirs: { result: null, leader: 's3' },
   });
 });
 

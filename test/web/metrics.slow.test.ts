@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { currentMeasurements } from '../../src/measurements/measure.ts';
 import { advanceSimulation } from '../../src/simulation/simulation.ts';
 import { impactText } from '../../web/text/fault-result.ts';
-import { multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';
+import { formatOutage, multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';
 import { leadingViolationOf } from '../../web/worker/facts/findings.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
@@ -110,13 +110,11 @@ test('the rate of requests covers at least a second, so an idle ensemble has a l
 });
 
 test.for([
-  ['kill: leader', '1', /while s3 was down\./],
-  ['pause: leader', '2', /while s3 was paused\./],
-  ['partition: [[leader]]', '3', /during the partition\./],
-] as const)(
-  'after `%s`, the table, the sentence, and the files agree with the measurements',
-  async ([fault, seed, when]) => {
-    const text = `name: Mine
+  ['kill: leader', '1'],
+  ['pause: leader', '2'],
+  ['partition: [[leader]]', '3'],
+] as const)('after `%s`, the table, the sentence, and the files agree with the measurements', async ([fault, seed]) => {
+  const text = `name: Mine
 clients: [{ name: app, count: 3 }]
 script:
   - until: all serving
@@ -127,44 +125,41 @@ script:
   - wait: 1min
 `;
 
-    const session = openSession({ text, file: 'mine', seed });
-    playUntil(session, 25);
-    const { report, plot, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
-    const measured = currentMeasurements(
-      activeBranch(session).simulation.monitor.measurements,
-      activeBranch(session).simulation.ensemble,
-      session.time,
-    );
+  const session = openSession({ text, file: 'mine', seed });
+  playUntil(session, 25);
+  const { report, plot, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
+  const measured = currentMeasurements(
+    activeBranch(session).simulation.monitor.measurements,
+    activeBranch(session).simulation.ensemble,
+    session.time,
+  );
 
-    const valueOf = (name: string): number => measured.find((each) => each.name === `app ${name}`)!.value!;
-    const { whole, faultless, faults } = report;
-    for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
-      expect(whole[outcome]).toBe(valueOf(outcome));
-      expect(faultless[outcome] + faults[0]!.totals[outcome]).toBe(whole[outcome]);
-    }
+  const valueOf = (name: string): number => measured.find((each) => each.name === `app ${name}`)!.value!;
+  const { whole, faultless, faults } = report;
+  for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {
+    expect(whole[outcome]).toBe(valueOf(outcome));
+    expect(faultless[outcome] + faults[0]!.totals[outcome]).toBe(whole[outcome]);
+  }
 
-    expect(whole.outageUs! / valueOf('outage')).toBeCloseTo(1, 1);
-    expect(whole.p99! / valueOf('p99')).toBeCloseTo(1, 1);
-    expect(faults[0]!.totals.outageUs).toBe(whole.outageUs);
-    expect(summarizeRequests(report, kind).join('')).toMatch(when);
-    expect(
-      plot.shapes.flatMap((shape) => ('role' in shape && ['shade', 'area'].includes(shape.role) ? [shape.role] : [])),
-    ).toEqual(['shade', 'area']);
+  expect(whole.outageUs! / valueOf('outage')).toBeCloseTo(1, 1);
+  expect(whole.p99! / valueOf('p99')).toBeCloseTo(1, 1);
+  expect(faults[0]!.totals.outageUs).toBe(whole.outageUs);
+  expect(summarizeRequests(report, kind).join('')).toContain(`for a client was ${formatOutage(whole)}.`);
+  expect(
+    plot.shapes.flatMap((shape) => ('role' in shape && ['shade', 'area'].includes(shape.role) ? [shape.role] : [])),
+  ).toEqual(['shade', 'area']);
 
-    const rows = (await QUERIES.requestsFile(session, { ...EVERYTHING, format: 'csv' })).trim().split('\n').slice(1);
-    expect(rows.filter((row) => /^app\d,set \/ x,[\d.]+,[\d.]+,confirmed,,\d+$/.test(row))).toHaveLength(
-      whole.confirmed,
-    );
+  const rows = (await QUERIES.requestsFile(session, { ...EVERYTHING, format: 'csv' })).trim().split('\n').slice(1);
+  expect(rows.filter((row) => /^app\d,set \/ x,[\d.]+,[\d.]+,confirmed,,\d+$/.test(row))).toHaveLength(whole.confirmed);
 
-    expect(rows.filter((row) => /,(failed|unknown),[A-Z]+,/.test(row))).toHaveLength(whole.failed + whole.unknown);
-    expect(await QUERIES.requestDetails(session, plot.points[0]!.request)).toEqual({
-      operation: 'set / x',
-      error: null,
-    });
+  expect(rows.filter((row) => /,(failed|unknown),[A-Z]+,/.test(row))).toHaveLength(whole.failed + whole.unknown);
+  expect(await QUERIES.requestDetails(session, plot.points[0]!.request)).toEqual({
+    operation: 'set / x',
+    error: null,
+  });
 
-    expect((await QUERIES.requestMetrics(session, { ...EVERYTHING, kind: 'read' })).report.whole.confirmed).toBe(1);
-  },
-);
+  expect((await QUERIES.requestMetrics(session, { ...EVERYTHING, kind: 'read' })).report.whole.confirmed).toBe(1);
+});
 
 test('a session that only an isolated leader expired is not shown as lost', async () => {
   const session = sessionAt('basics/first-steps', 1);

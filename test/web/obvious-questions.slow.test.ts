@@ -1,7 +1,7 @@
 // Story, the caption, and the cards answer the question that a fault raises first.
 
 import { expect, test } from 'vitest';
-import { healthyRequestsBefore } from '../../src/view/live/baseline.ts';
+import { requestsBeforeFaults } from '../../src/view/live/periods.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { rewriteErrorForConsole } from '../../web/panes/console/console-syntax.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
@@ -118,12 +118,13 @@ test("a second fault's card compares with healthy requests, or not at all", () =
     playTo(session, 35, { network: { loss: '10%' } });
     return frameAt(playTo(session, 55), NOTHING).live.results.at(-1)!.comparison;
   };
-  expect(comparisonAfter(4, 18)!.before).toMatchObject({ confirmed: 37, failed: 0, unknown: 0 });
+  expect(comparisonAfter(4, 18)!.before).toMatchObject({ confirmed: 10, failed: 0, unknown: 0 });
   expect(comparisonAfter(0.5, 35)).toBeNull();
 });
 
 test.for([1, 2, 3, 4, 5, 6])('the requests to compare with all succeeded quickly (seed %i)', (seed) => {
   const session = playTo([...liveMoments(seed)][0]!, 40, { network: {} });
-  const healthy = healthyRequestsBefore(activeBranch(session).eventLog, cursorEvent(playTo(session, 50)))!;
+  const period = { event: cursorEvent(playTo(session, 50)), from: 50e6, to: Infinity };
+  const healthy = requestsBeforeFaults(activeBranch(session).eventLog, period);
   expect(healthy.filter(({ end }) => end!.outcome !== 'confirmed' || end!.latencyUs > 100_000)).toEqual([]);
 });

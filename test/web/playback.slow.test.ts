@@ -202,8 +202,8 @@ test("on a flaky network, the card's first client reconnects when Story says so"
   const back = activeBranch(session).eventLog.live.steps.find(
     ({ sequence, index }) => sequence.topic === 'connection' && index === 2,
   )!;
-  expect(parts.slice(-2).map(({ phase }) => phase)).toEqual(['reconnect', 'answer']);
-  expect(parts.slice(0, -1).reduce((at, { durationUs }) => at + durationUs, downtime!.from)).toBe(back.at);
+  expect(parts.slice(-2).map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
+  expect(parts.reduce((at, { durationUs }) => at + durationUs, downtime!.from)).toBe(back.at);
 });
 
 test("a deposed leader's write isn't shown as pending", () => {

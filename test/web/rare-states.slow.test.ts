@@ -199,7 +199,7 @@ test("a card neither blames a disk for an isolated client's requests, nor leaves
   ];
   const { impact, comparison, writes } = lastResult(playClicks(openGroup(3, 856), clicks, 51));
 
-  expect(impact.kind).toBe('unnoticed');
+  expect(impact).toMatchObject({ kind: 'interrupted', clients: ['alice'], isEarlier: true });
   expect(comparison!.during).toMatchObject({ failed: writes.failed });
 });
 

@@ -86,12 +86,14 @@ test('an outage lasts from the partition, on the card and the strip, at whicheve
   }
 });
 
-test('an outage leaves out a fault that was repaired in time, even if the clients have been waiting since before it', () => {
+test('if the clients have been waiting since long before an outage, the card tells their wait', () => {
   const session = playTo(openLive(), 3.1, { partition: [['alice', 'bob']] });
   playTo(playTo(session, 4, { pause: 'leader' }), 4.05, { resume: 'all' });
   playTo(playTo(session, 8, { kill: 'leader' }), 8.1, { heal: 'all' });
 
-  expect(cardOf(playTo(session, 14)).downtime?.from).toBe(8e6);
+  const card = cardOf(playTo(session, 14));
+  expect(card.downtime).toBeNull();
+  expect(impactText(card).join('')).toMatch(/^Writes stopped for [5-8](?:\.\d)? s\.$/);
 });
 
 test("an outage doesn't begin at a heal that leaves a spare follower in TCP's backoff", () => {

@@ -1,5 +1,5 @@
 /** Text of the comparison of two runs. */
-import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
+import { formatCount, joinWithAnd } from '../../src/base/english.ts';
 import { VERSION } from '../../src/base/version.ts';
 import type { FirstViolation } from '../../src/view/compare/compare.ts';
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
@@ -76,11 +76,9 @@ export const COST_TEXT = {
   failed: 'Failed writes',
   unknown: 'Unknown writes',
   leader: 'Final leader',
-  noCard: 'No result yet',
   noFault: 'No fault in this time',
   noFigure: '–',
   noLeader: 'None',
-  laterCards: (count: number): string => `And ${pluralize(count, 'later result')}.`,
 } as const;
 
 /** The headline of two branches that each have an action of their own. Faults matter more than other actions. */

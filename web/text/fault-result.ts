@@ -16,7 +16,6 @@ import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { listText } from './lists.ts';
 import { zxidsText } from './sync.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
-import type { Downtime } from '../../src/view/live/downtime.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
@@ -34,7 +33,7 @@ export const RESULT_TEXT = {
   running: 'Its result card is counting the cost.',
   figures: 'Figures',
   requests: 'Requests',
-  before: 'Before',
+  before: 'Before any fault',
   during: 'During',
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
   notSaved: 'This run couldn’t be saved as a passing test',
@@ -48,12 +47,8 @@ export const RESULT_TEXT = {
 export const REPLAY_TEXT = { title: 'Replays without the faults', compare: 'Compare with this run' } as const;
 
 const REPAIRS_SHOWN = 2;
-/** A shorter lack of a quorum is only the gap between two lines of a script. */
-const NO_QUORUM_MIN_US = 1_000_000;
 /** A client's pauses between two attempts add up to less than this. */
 const SLOW_RETURN_US = 2_000_000;
-/** After a longer election, a repair isn't what writes were waiting for in the end. */
-const SLOW_ELECTION_US = 2_000_000;
 
 /** Returns what the faults cost. Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
@@ -80,27 +75,17 @@ function leaderText({ elected, impact, hasOneServer }: FaultResult): string[] {
   return [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
 }
 
-/** An application's headline is about its own work, so its repairs are all remarks. */
-function headlineRepair({ repairs, application }: FaultResult): Repair | undefined {
-  return application !== null && costText(application) !== null
-    ? undefined
-    : repairs.findLast(({ role }) => role === 'decisive');
-}
-
-/** Whether the ensemble lacked a quorum while no client's request was there to show it. */
-function isOutageUnmeasured({ impact, noQuorumUs }: FaultResult): boolean {
-  return noQuorumUs >= NO_QUORUM_MIN_US && impact.kind !== 'stopped' && impact.kind !== 'still-stopped';
-}
-
+/** Returns null unless the lack of a quorum is the longest outage, as when no client's request was there to show it. */
 function quorumText(result: FaultResult): Emphasized | null {
-  if (!isOutageUnmeasured(result)) return null;
+  const { impact, noQuorumUs, downtime } = result;
+  const isMeasured = impact.kind === 'stopped' || impact.kind === 'still-stopped';
+  if (isMeasured || noQuorumUs <= (downtime === null ? 0 : downtime.to - downtime.from)) return null;
 
-  const lack = result.hasOneServer ? 'The only server was out of service' : 'No quorum was possible';
-  const clients = result.impact.kind === 'interrupted' ? ` ${serviceText({ ...result, downtime: null }).join('')}` : '';
-  return [`${lack} for `, timeSpanText(result.noQuorumUs), `.${clients}`];
+  const lack = result.hasOneServer ? 'The only server wasn’t running' : 'No quorum was possible';
+  const isFelt = impact.kind === 'interrupted' || impact.kind === 'slowed';
+  const clients = isFelt ? ` ${serviceText({ ...result, downtime: null }).join('')}` : '';
+  return [`${lack} for `, timeSpanText(noQuorumUs), `.${clients}`];
 }
-
-const downtimeText = ({ from, to }: Downtime): string => timeSpanText(to - from);
 
 /** The downtime lasts until a client is back, which a chart that ends with the takeover doesn't show. */
 function slowReturnText({ parts }: FaultResult): string {
@@ -108,24 +93,11 @@ function slowReturnText({ parts }: FaultResult): string {
   return durationUs < SLOW_RETURN_US ? '' : ` That includes ${timeSpanText(durationUs)} until a client reconnected.`;
 }
 
-/** Returns the rest of a sentence about an outage's length, with the repair that ended it. */
-function endingText(result: FaultResult): string {
-  const repair = headlineRepair(result);
-  if (repair === undefined) return '.';
-  if (repair.electionUs >= SLOW_ELECTION_US) {
-    return `. After ${repairText(repair)}, the election took ${timeSpanText(repair.electionUs)}.`;
-  }
-
-  const hasAwaitedTcp = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null;
-  return `, until ${repairText(repair)}${hasAwaitedTcp ? ' and TCP retransmitted' : ''}.`;
-}
-
 function serviceText(result: FaultResult): Emphasized {
-  const { impact, traffic } = result;
+  const { impact, traffic, downtime } = result;
   const requests = traffic === 'reads' ? 'Reads' : 'Writes';
-  const ending = endingText(result);
-  if (result.downtime !== null) {
-    return ['No write was possible for ', downtimeText(result.downtime), `${ending}${slowReturnText(result)}`];
+  if (downtime !== null) {
+    return ['No write was possible for ', timeSpanText(downtime.to - downtime.from), `.${slowReturnText(result)}`];
   }
 
   switch (impact.kind) {
@@ -138,25 +110,19 @@ function serviceText(result: FaultResult): Emphasized {
         '',
         '',
       ];
-    case 'stopped':
-      if (impact.count > 1) {
-        return [
-          `${requests} stopped ${impact.count} times, for ${impact.hasResumed ? '' : 'at least '}`,
-          timeSpanText(impact.durationUs),
-          ` in all${ending}`,
-        ];
-      }
-      return [
-        `${requests} stopped for ${impact.hasResumed ? '' : 'at least '}`,
-        timeSpanText(impact.durationUs),
-        ending,
-      ];
+    case 'stopped': {
+      const [times, total] = impact.count > 1 ? [` ${impact.count} times,`, ' in all'] : ['', ''];
+      const bound = impact.hasResumed ? '' : 'at least ';
+      return [`${requests} stopped${times} for ${bound}`, timeSpanText(impact.durationUs), `${total}.`];
+    }
     case 'interrupted': {
-      const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
-      return [impact.didOthersWrite ? `${who}, but other ${traffic} continued.` : `${who}.`, '', ''];
+      const { clients, isEarlier, others } = impact;
+      const who = `${listText(clients, 'client')} ${clients.length === 1 ? 'was' : 'were'} ${isEarlier ? 'still ' : ''}interrupted`;
+      if (others === 'slowed') return [`${who}, and ${traffic} took up to `, timeSpanText(result.slowestUs), '.'];
+      return [others === 'continued' ? `${who}, but other ${traffic} continued.` : `${who}.`, '', ''];
     }
     case 'slowed':
-      return [`${requests} took up to `, timeSpanText(impact.slowestUs), '.'];
+      return [`${requests} took up to `, timeSpanText(result.slowestUs), '.'];
     case 'unnoticed':
       return [`${requests} weren’t interrupted${impact.isDated ? ' at the time' : ''}.${riskText(result)}`, '', ''];
     default:
@@ -236,17 +202,12 @@ export function listRemarks(result: FaultResult): string[] {
       end.outsiders.filter(({ name, why }) => why !== 'cut-off' && name !== loop?.name && !unaware.includes(name)),
       'past',
     ),
-    ...repairs
-      .filter((repair) => repair !== headlineRepair(result))
-      .slice(-REPAIRS_SHOWN)
-      .map((repair) => repairRemark(repair)),
+    ...repairs.slice(-REPAIRS_SHOWN).map(repairRemark),
     ...groupByKey(discards, ({ zxids }) => zxids.join()).map(discardText),
     nonVoters.length > 0 && `${listText(nonVoters, 'server')} couldn’t vote.`,
     exited.length > 0 && `${listText(exited, 'server')} exited because of an error.`,
     unaware.length > 0 && `${listText(unaware, 'server')} hadn’t noticed being cut off.`,
     spared.length > 0 && !isRunning && `The expiry wasn’t committed for ${listText([...new Set(spared)], 'client')}.`,
-    lacksWrites(result) &&
-      `No client kept writing, so ${result.impact.kind === 'stopped' ? 'the outage’s end' : 'the outage'} couldn’t be measured.`,
   ];
 
   return remarks.filter((remark) => remark !== false);
@@ -258,7 +219,7 @@ function holdupRemark(holdup: LastingHoldup): string {
 }
 
 function repairRemark(repair: Repair): string {
-  const { actions, faults, role } = repair;
+  const { actions, faults, restoresQuorum } = repair;
   const [first] = faults;
   const fault = clauseText(
     faults.filter(({ verb, at }) => verb === first.verb && at === first.at),
@@ -267,22 +228,13 @@ function repairRemark(repair: Repair): string {
 
   const when =
     fault === null ? `At ${shortTimeText(actions[0].at)}` : `${timeSpanText(actions[0].at - first.at)} after ${fault}`;
-  return `${when}, ${repairText(repair)}${role === 'decisive' ? ', which brought the quorum back' : ''}.`;
+  return `${when}, ${repairText(repair)}${restoresQuorum ? ', which made a quorum possible again' : ''}.`;
 }
 
 function discardText(alike: readonly [Discard, ...Discard[]]): string {
   const [{ zxids }] = alike;
   const names = alike.map(({ name }) => name);
   return `${listText(names, 'server')} rejoined and discarded ${zxidsText(zxids)}, which ${zxids.length === 1 ? 'was' : 'were'} never committed.`;
-}
-
-function lacksWrites(result: FaultResult): boolean {
-  const { traffic, impact, writes, elected, application, longestWait } = result;
-  if (application !== null || result.downtime !== null || traffic === 'reads' || isOutageUnmeasured(result)) {
-    return false;
-  }
-  if (impact.kind === 'stopped') return impact.longest.isOver && !impact.longest.hasResumed;
-  return impact.kind === 'interrupted' && elected !== null && writes.confirmed === 0 && longestWait === null;
 }
 
 export function partLabel({ phase, outlastsRepair }: OutagePart, { elected }: FaultResult): string {
@@ -338,10 +290,10 @@ export function headlineText(result: FaultResult, violated: string | null): stri
 }
 
 /** For Metrics: the card's period, and the clients' outage, which begins only with their next request. */
-export function measuredText({ faults: [first], at, impact }: FaultResult): string {
-  const period = `The latest result card measures from ${shortTimeText(first.at)} to ${shortTimeText(at)}.`;
-  if (impact.kind !== 'stopped') return period;
-  return `${period} In that time, clients waited ${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)} for any answer.`;
+export function measuredText({ faults: [first], impact }: FaultResult): string {
+  const start = `The latest result card counts from ${shortTimeText(first.at)}`;
+  if (impact.kind !== 'stopped') return `${start}.`;
+  return `${start}, and in its period clients waited ${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)} for any answer.`;
 }
 
 const latencyText = (us: number | null): string => (us === null ? 'none' : timeSpanText(us));

@@ -3,7 +3,6 @@ import { formatCount, pluralize } from '../../src/base/english.ts';
 import { STUCK_US } from '../../src/measurements/outages.ts';
 import { formatAmount, formatMeasurement, listErrors, withNotes } from '../../src/text/measurements.ts';
 import type { RequestReport, RequestTotals } from '../../src/view/live/request-totals.ts';
-import type { FaultSpan } from '../../src/view/record/fault-spans.ts';
 import type { MetricName } from '../../src/view/record/metrics.ts';
 import type { ServerViewModel } from '../../src/view/stage/nodes.ts';
 import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
@@ -81,7 +80,7 @@ export const REQUEST_METRICS_TEXT = {
   began: (kind: RequestKind): string => `began a ${kind}`,
   at: (us: number): string => `at ${latencyCell(us)}.`,
   jump: 'Click to jump to this request.',
-  during: (kind: RequestKind): string => `${KIND_NAMES[kind]} made during`,
+  during: (kind: RequestKind): string => `${KIND_NAMES[kind]} during`,
   noFault: 'No fault',
   wholeRun: 'Whole run',
   period: (from: number, to: number): string =>
@@ -105,7 +104,7 @@ export function formatOutage({ outageUs: value, isOutageOpen }: RequestTotals): 
 
 /** Sums up the run, with lost writes first. The middle part is its main figure. */
 export function summarizeRequests(
-  { whole, outageFault, canDetectLoss }: RequestReport,
+  { whole, canDetectLoss }: RequestReport,
   kind: RequestKind,
 ): [string, string, string] {
   const { confirmed, failed, unknown, lost, waiting, outageUs } = whole;
@@ -120,27 +119,17 @@ export function summarizeRequests(
 
   const loss = lost > 0 ? `${pluralize(lost, 'confirmed write was', 'confirmed writes were')} lost. ` : '';
   const sentences = [
-    `${outageFault === null ? '' : `, ${describeWhen(outageFault)}`}.`,
     `${withNotes(`${errors === 0 ? 'None' : formatCount(errors)} of ${total} ended in an error`, names)}.`,
     ...(lost === 0 && kind === 'write' && canDetectLoss && !whole.isUnfinished ? ['No confirmed write was lost.'] : []),
   ];
 
-  // A short wait is only latency, unless a server was missing.
-  const lackedServer = outageFault !== null && (outageFault.kind === 'partition' || outageFault.kind in FAULT_STATES);
-  const isOutage = errors > 0 || lackedServer || whole.isUnfinished || outageUs >= STUCK_US;
+  // A short wait is only latency.
+  const isOutage = errors > 0 || whole.isUnfinished || outageUs >= STUCK_US;
   return [
     `${loss}The longest ${isOutage ? 'outage' : 'wait'} for a client was `,
     formatOutage(whole),
-    sentences.join(' '),
+    `. ${sentences.join(' ')}`,
   ];
-}
-
-const FAULT_STATES: Partial<Record<FaultSpan['kind'], string>> = { down: 'down', off: 'powered off', paused: 'paused' };
-
-function describeWhen({ kind, details, text }: FaultSpan): string {
-  const state = FAULT_STATES[kind];
-  if (kind === 'partition') return 'during the partition';
-  return state === undefined || details.length > 1 ? `during “${text}”` : `while ${details[0]} was ${state}`;
 }
 
 export function lostSessionText(client: string, { at, lock, news }: SessionExpiryMark): string {

@@ -16,7 +16,6 @@ import {
 import { DIVERGENCE_TEXT } from '../../src/text/decisions/questions.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
-import { extendLastResult } from '../../src/view/live/fault-results.ts';
 import type { LogsRequest } from '../../src/view/logs/view-model.ts';
 import { alignBranches, type AlignedBranches } from './align-branches.ts';
 import { judgeScripts, type ScriptVerdicts } from './compare-scripts.ts';
@@ -226,7 +225,7 @@ function sideOf({ simulation, eventLog }: Branch, ensemble: CompareSide['ensembl
     atHead,
     nextAt: nextEventTime(simulation),
     violations,
-    lastResult: extendLastResult(eventLog, atHead, simulation.monitor),
+    checks: simulation.monitor,
     eventAt: (id) => eventAt(past, id).event,
   };
 }

@@ -8,6 +8,7 @@ import { isUnusuallyIdle } from '../../measurements/idle-periods.ts';
 import { STUCK_US, type Wait } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import { ofSimulatedClients, type ClientExpiry } from '../facts/session-ends.ts';
+import { requestsIn, type Period } from '../live/periods.ts';
 import { listWaits, longestWaitSince } from '../live/request-totals.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -70,12 +71,7 @@ export interface ApplicationCost {
   readonly handover: Handover | null;
 }
 
-interface Onset {
-  readonly event: number;
-  readonly at: number;
-}
-
-/** A wait is unusual if it's this much longer than those that ended shortly before the fault. */
+/** A wait is worth telling if it's this much longer than those shortly before the fault. Its figure is exact either way. */
 const UNUSUAL_FACTOR = 1.5;
 const BASELINE_US = 5_000_000;
 
@@ -113,15 +109,15 @@ export function applicationCost(
   eventLog: EventLog,
   ensemble: Ensemble,
   measurements: MeasurementState,
-  fault: Onset,
+  period: Period,
 ): ApplicationCost | null {
   const all = ofSimulatedClients(eventLog.expiries);
-  const expiries = all.slice(countUpToEvent(all, fault.event - 1));
+  const expiries = all.slice(countUpToEvent(all, period.event - 1));
   const handover = findHandover(eventLog, ensemble, expiries);
   if (handover === null && !hasPrograms(ensemble)) return null;
 
   const workloads = [...measurements.workloads.keys()].map((name) =>
-    workloadCost(name, eventLog, ensemble, measurements, fault),
+    workloadCost(name, eventLog, ensemble, measurements, period),
   );
   const items = eventLog.live.application.health.at(-1)?.items ?? [];
   return {
@@ -139,11 +135,11 @@ function workloadCost(
   { live }: EventLog,
   ensemble: Ensemble,
   measurements: MeasurementState,
-  fault: Onset,
+  period: Period,
 ): WorkloadCost {
   const { world } = ensemble;
   const requests = live.requests.requests.filter(({ workload }) => workload === name);
-  const ends = requests.flatMap(({ end }) => (end !== null && end.event >= fault.event ? end : []));
+  const ends = requestsIn(requests, period).flatMap(({ end }) => end ?? []);
   const failures = ends.filter(({ outcome }) => outcome !== 'confirmed');
   const waits = listWaits(requests, live.requests, measurements, ensemble, world.now);
   const ofRunning = waits.filter(({ node }) => isRunning(world, node));
@@ -151,22 +147,22 @@ function workloadCost(
     measurements.workloads.get(name)?.clients.get(node)?.waitingSince === from;
   const stuck = longestWaitSince(
     ofRunning.filter((each) => each.isUnfinished && isOpen(each) && each.to - each.from >= LONG_WAIT_US),
-    fault.at,
+    period.from,
   );
 
   const wait =
     stuck ??
     longestWaitSince(
       ofRunning.filter((each) => !each.isUnfinished && !isOpen(each)),
-      fault.at,
+      period.from,
     );
 
   const usual = longestWaitSince(
-    waits.filter(({ to }) => to <= fault.at),
-    fault.at - BASELINE_US,
+    waits.filter(({ to }) => to <= period.from),
+    period.from - BASELINE_US,
   );
 
-  const gap = findGap(requests.filter(isMeasured), fault.at, world.now);
+  const gap = findGap(requests.filter(isMeasured), period.from, world.now);
   const findEffect = (): WorkloadCost['effect'] => {
     if (stuck !== null) return 'waiting';
     const isUnusual =
@@ -194,7 +190,7 @@ function workloadCost(
     effect: findEffect(),
     failed: failures.length,
     wait: describe(wait),
-    outage: describe(longestWaitSince(waits, fault.at)),
+    outage: describe(longestWaitSince(waits, period.from)),
   };
 }
 

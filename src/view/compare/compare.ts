@@ -17,12 +17,11 @@ import { applicationStage } from '../application/stage.ts';
 import { peerRoleOf, processStateOf } from '../facts/processes.ts';
 import { makeExpiryLookup } from '../facts/session-deadline.ts';
 import { withoutSpareClients } from '../frame.ts';
-import type { FaultResult } from '../live/fault-results.ts';
 import { liveViewModel } from '../live/view-model.ts';
 import type { LogsRequest } from '../logs/view-model.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo } from '../record/commits.ts';
-import type { EventLog } from '../record/event-log.ts';
+import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { stageViewModel, type StageViewModel } from '../stage/stage.ts';
 import { znodeSubject } from '../stage/subject.ts';
 import { narratedEventList } from '../timeline/event-list.ts';
@@ -43,8 +42,7 @@ export interface CompareSide {
   readonly nextAt: number;
   /** All violations of the run so far. */
   readonly violations: readonly ViolationRecord[];
-  /** Its latest result card, carried on to its latest event. */
-  readonly lastResult: FaultResult | null;
+  readonly checks: RunChecks;
   readonly eventAt: (id: number) => TraceEvent;
 }
 
@@ -128,8 +126,6 @@ export interface CompareViewModel extends DivergenceViewModel, ComparisonScope {
   readonly myStage: StageViewModel | null;
   /** Null until both runs have been played far enough, or if no result card follows their divergence. */
   readonly costs: ComparedCosts | null;
-  /** Each run's last result card. */
-  readonly results: { readonly mine: FaultResult | null; readonly theirs: FaultResult | null };
 }
 
 /** Maximum number of narration rows per run after the first difference. */
@@ -190,7 +186,6 @@ export function compareViewModel(
     logs: logs && { mine: compareLog(mine, theirs, parted, logs), theirs: compareLog(theirs, mine, parted, logs) },
     costs:
       scope.behind === null && difference.first !== null ? compareCosts(mine, theirs, difference.first.event) : null,
-    results: { mine: mine.lastResult, theirs: theirs.lastResult },
     stage: stageViewModelAt(theirs.eventLog, theirs.ensemble, path),
     myStage: scope.borrowed.mine.length === 0 ? null : stageViewModelAt(mine.eventLog, mine.ensemble, path),
   };

@@ -2,7 +2,7 @@
 
 import type { FaultAction } from './fault-actions.ts';
 
-/** The lines of one menu item enter a playing run within this time. */
+/** A menu item's lines enter a playing run within this time. It only groups them: a kill and a start are a restart. */
 export const ONE_CLICK_US = 250_000;
 
 /**

@@ -3,17 +3,18 @@
  * happens to write.
  */
 
+import { STUCK_US } from '../../measurements/outages.ts';
 import { isLeftBehind, type RoleChange } from '../facts/processes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { FaultAction } from './fault-actions.ts';
-import { waitingRequests, type Stall } from './requests.ts';
+import type { Stall } from './requests.ts';
 
 export type Downtime = Pick<Stall, 'from' | 'to'>;
 
 /**
- * Returns the time from the loss of the working quorum until the first client is back; null if the actions didn't cost
- * that quorum, or if the stall belongs to another outage. `winner` is the first leader that has been established since
+ * Returns the time from the loss of the working quorum until a client could write again; null if the actions didn't
+ * cost that quorum, or if the stall is the worse news. `winner` is the first leader that has been established since
  * the first action.
  */
 export function findDowntime(
@@ -22,26 +23,33 @@ export function findDowntime(
   winner: RoleChange | undefined,
   stall: Stall | undefined,
 ): Downtime | null {
-  if (winner === undefined) {
-    if (stall?.hasResumed !== true) return null;
-    const lostAt = findQuorumLoss(actions, stall.from);
-    return lostAt === Infinity ? null : { from: lostAt, to: stall.to };
-  }
+  const downtime = winner === undefined ? findBreak(actions, stall) : findTakeover(eventLog, actions, winner);
+  return downtime === null || (stall !== undefined && exceeds(stall, downtime)) ? null : downtime;
+}
 
+/** Whether the clients also waited for something else. The card then tells their wait. */
+function exceeds(stall: Downtime, { from, to }: Downtime): boolean {
+  return stall.to < from || stall.from <= from - STUCK_US || stall.to >= to + STUCK_US;
+}
+
+/** A leader got its quorum back without an election. */
+function findBreak(actions: readonly FaultAction[], stall: Stall | undefined): Downtime | null {
+  if (stall?.hasResumed !== true) return null;
+
+  const from = findQuorumLoss(actions, stall.from);
+  const repair = actions.find(({ at, hasQuorum }) => at > from && hasQuorum);
+  return repair === undefined ? null : { from, to: Math.min(stall.to, repair.at + (repair.backoffUs ?? 0)) };
+}
+
+/** An election ends every connection, so nobody can write before the first client is back. */
+function findTakeover(eventLog: EventLog, actions: readonly FaultAction[], winner: RoleChange): Downtime | null {
   const former = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < winner.event);
   if (former === undefined) return null;
 
-  // What's done during the election can't have begun the outage.
+  // A fault such as `stop` or a stalled thread leaves the quorum in place until the election.
   const electionStart = findElectionStart(eventLog, former, winner);
-  const lostAt = findQuorumLoss(actions, electionStart);
-
-  // A fault such as `stop` or a stalled thread leaves the quorum in place at first.
-  const from = Math.min(lostAt, electionStart);
-  if (stall !== undefined && stall.to < from) return null;
-
-  const cause = actions.findLast(({ at }) => at <= electionStart);
-  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, cause?.at ?? 0) : Infinity;
-  return { from: Math.min(from, stalledAt), to: findFirstReturn(eventLog, winner) };
+  const from = Math.min(findQuorumLoss(actions, electionStart), electionStart);
+  return { from, to: findFirstReturn(eventLog, winner) };
 }
 
 /**
@@ -64,11 +72,13 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   );
   if (winners.length > 1) return null;
 
-  const downtime = findDowntime(eventLog, pending, winners[0], stall);
+  const own = { ...stall, from: Math.max(stall.from, onset.at) };
+  const downtime = findDowntime(eventLog, pending, winners[0], own);
   if (stall.isOver) return downtime;
 
   const from = downtime?.from ?? Math.min(findQuorumLoss(pending, stall.from), findQuorumLoss(pending, stall.to));
-  return from === Infinity ? null : { from, to: stall.to };
+  const soFar = { from, to: stall.to };
+  return exceeds(own, soFar) ? null : soFar;
 }
 
 /** Returns the events after `since` in which a client connected, except to a server that an election had left behind. */
@@ -104,19 +114,13 @@ function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, wi
   return between.find(({ event }) => event === first)?.at ?? winner.at;
 }
 
-/** Returns when the first client had reconnected, and had the answer to any write that was waiting for that. */
 function findFirstReturn(eventLog: EventLog, winner: RoleChange): number {
-  const { processes, live } = eventLog;
   const [connection] = listConnections(eventLog, winner.event);
   if (connection === undefined) return winner.at;
 
   // A client that started later wasn't waiting for this leader.
-  const start = processes.all.findLast(({ node, event }) => node === connection.node && event < connection.event);
-  if (start === undefined || start.event > winner.event) return winner.at;
-
-  const wasWaiting = waitingRequests(live.requests, connection.event).some(
-    ({ node, isWrite }) => isWrite && node === connection.node,
+  const start = eventLog.processes.all.findLast(
+    ({ node, event }) => node === connection.node && event < connection.event,
   );
-  const answer = live.requests.stalls.find(({ event, hasResumed }) => event > connection.event && hasResumed);
-  return wasWaiting && answer !== undefined && answer.from <= connection.at ? answer.to : connection.at;
+  return start === undefined || start.event > winner.event ? winner.at : connection.at;
 }

@@ -1,4 +1,4 @@
-/** Links a result's repairs to their faults, and says what each did for the recovery. */
+/** Links a result's repairs to their faults, and lists what servers gave up to rejoin. */
 
 import type { Zxid } from '../../base/zxid.ts';
 import type { WorkingQuorum } from '../../ensemble/health.ts';
@@ -13,14 +13,10 @@ export interface Repair {
   readonly actions: readonly [FaultAction, ...FaultAction[]];
   /** The result's faults that it ended, or else the earlier ones. */
   readonly faults: readonly [FaultAction, ...FaultAction[]];
-  /**
-   * decisive: it brought the quorum back during the last stop.
-   * late: the last stop was over by then.
-   * unknown: there was no stop, or the run doesn't show that the repair ended it.
-   */
-  readonly role: 'decisive' | 'late' | 'unknown';
-  /** How long after it the last stop's last leader was established; 0 if that stop needed none by then. */
-  readonly electionUs: number;
+  /** Whether no quorum was possible before it, and one was afterward. */
+  readonly restoresQuorum: boolean;
+  /** Whether the last stop was over by then. */
+  readonly isLate: boolean;
 }
 
 /** What a server gave up in order to rejoin, by a TRUNC or a SNAP. */
@@ -33,7 +29,7 @@ const REPAIRS_KEPT = 8;
 
 /** Returns the latest repairs from event `since` on. The start in a menu's restart belongs to the fault. */
 export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall | undefined): Repair[] {
-  const all = eventLog.live.faults.actions;
+  const { actions: all, quorumChanges } = eventLog.live.faults;
   const clicks: [FaultAction, ...FaultAction[]][] = [];
   for (const each of all
     .slice(countUpToEvent(all, since))
@@ -50,8 +46,11 @@ export function listRepairs(eventLog: EventLog, since: number, lastStop: Stall |
     const [first, ...others] = own.length > 0 ? own : ended;
     if (first === undefined || first.group === actions[0].group) return [];
 
-    const role = findRole(eventLog, actions, lastStop);
-    return [{ actions, faults: [first, ...others], role, electionUs: timeToLeader(eventLog, actions[0], lastStop) }];
+    const restoresQuorum = quorumChanges.some(
+      ({ event, isPossible }) => isPossible && actions.some((action) => action.event === event),
+    );
+    const isLate = lastStop?.hasResumed === true && actions[0].at > lastStop.to;
+    return [{ actions, faults: [first, ...others], restoresQuorum, isLate }];
   });
 }
 
@@ -64,27 +63,4 @@ export function listDiscards({ live: { syncs } }: EventLog, since: number, { mem
     );
     return zxids.length === 0 ? [] : { name, zxids };
   });
-}
-
-function timeToLeader({ processes }: EventLog, repair: FaultAction, stop: Stall | undefined): number {
-  if (stop === undefined) return 0;
-
-  const winner = processes.servers.findLast(({ role, at }) => role === 'leader' && at <= stop.to);
-  return winner === undefined ? 0 : Math.max(0, winner.at - repair.at);
-}
-
-function findRole({ live, processes }: EventLog, actions: Repair['actions'], stop: Stall | undefined): Repair['role'] {
-  const [{ event, at }] = actions;
-  const before = live.faults.actions[countUpToEvent(live.faults.actions, event - 1) - 1];
-  if (before === undefined || stop === undefined || !stop.hasResumed || at < stop.from) return 'unknown';
-  if (at > stop.to) return 'late';
-
-  if (!before.isQuorumPossible) {
-    return actions.some(({ isQuorumPossible }) => isQuorumPossible) ? 'decisive' : 'unknown';
-  }
-
-  const hasElected = processes.servers.some(
-    (phase) => phase.role === 'leader' && phase.event > before.event && phase.at <= stop.to,
-  );
-  return !hasElected && !before.hasQuorum && actions.some(({ hasQuorum }) => hasQuorum) ? 'decisive' : 'unknown';
 }

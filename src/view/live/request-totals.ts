@@ -12,11 +12,15 @@ import type { RequestOutcome } from '../../measurements/samples.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
 import type { FaultSpan } from '../record/fault-spans.ts';
+import { endsBefore, requestsIn } from './periods.ts';
 import { canDetectLoss, latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
 
-export interface Period {
+/** A time without any fault. */
+interface Gap {
   readonly from: number;
   readonly to: number;
+  /** The event of the fault that ends it; null if none does. */
+  readonly next: number | null;
 }
 
 export interface RequestTotals extends OutcomeCounts {
@@ -38,14 +42,9 @@ export interface RequestReport {
   readonly whole: RequestTotals;
   readonly canDetectLoss: boolean;
   readonly faultless: RequestTotals;
-  /**
-   * The latest faults. A request counts for each one that was active when it was made, and an outage for each one that
-   * it overlaps.
-   */
+  /** The latest faults. A request or an outage counts for each one that it overlaps. */
   readonly faults: readonly { readonly fault: FaultSpan; readonly totals: RequestTotals }[];
   readonly earlierFaults: number;
-  /** The only fault that was active for most of the longest outage; null if there were none or several. */
-  readonly outageFault: FaultSpan | null;
 }
 
 /** Number of successes per second in each step, from time 0. */
@@ -72,31 +71,30 @@ export function reportRequests(
   const indexAt = (time: number): number =>
     firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= time);
 
-  // A fault that's still active also covers a request that was made just now.
-  const madeIn = ({ from, to }: Period): RequestRecord[] =>
-    requests.slice(indexAt(from), to >= now ? requests.length : indexAt(to));
+  // What lasts until now also covers a request that was made just now.
+  const endOf = ({ to }: Gap | FaultSpan): number => (to >= now ? Infinity : to);
+  const requestsInGap = (gap: Gap): RequestRecord[] =>
+    requests
+      .slice(indexAt(gap.from), indexAt(endOf(gap)))
+      .filter((request) => gap.next === null || endsBefore(request, gap.next));
   const gaps = listGaps(faults, now);
-  const isInGap = ({ from, to }: Period): boolean => {
+  const isInGap = ({ from, to }: Wait): boolean => {
     const gap = gaps[firstIndexBeyond(gaps.length, (i) => (gaps[i]?.to ?? Infinity) >= to)];
     return gap !== undefined && gap.from <= from;
   };
 
-  const longest = findLongest(waits);
-  const during =
-    longest === null ? [] : faults.filter((fault) => 2 * overlapOf(fault, longest) > longest.to - longest.from);
   return {
     whole: sumUp(requests, waits),
     canDetectLoss: canDetectLoss(requests),
-    faultless: sumUp(gaps.flatMap(madeIn), waits.filter(isInGap)),
+    faultless: sumUp(gaps.flatMap(requestsInGap), waits.filter(isInGap)),
     faults: faults.slice(-FAULTS_MAX).map((fault) => ({
       fault,
       totals: sumUp(
-        madeIn(fault),
+        requestsIn(requests, { ...fault, to: endOf(fault) }),
         waits.filter(({ from, to }) => from < fault.to && to > fault.from),
       ),
     })),
     earlierFaults: Math.max(0, faults.length - FAULTS_MAX),
-    outageFault: during.length === 1 ? (during[0] ?? null) : null,
   };
 }
 
@@ -168,24 +166,19 @@ export function listWaits(
   return [...single, ...[...history.waits, ...open].filter(({ workload, node }) => nodes.get(workload)?.has(node))];
 }
 
-/** The periods without any fault, in order. */
-function listGaps(faults: readonly FaultSpan[], now: number): Period[] {
-  const gaps: Period[] = [];
+function listGaps(faults: readonly FaultSpan[], now: number): Gap[] {
+  const gaps: Gap[] = [];
   let covered = 0;
-  for (const { from, to } of faults) {
-    if (from > covered) gaps.push({ from: covered, to: from });
+  for (const { event, from, to } of faults) {
+    if (from > covered) gaps.push({ from: covered, to: from, next: event });
     covered = Math.max(covered, to);
   }
-  return covered < now ? [...gaps, { from: covered, to: now }] : gaps;
+  return covered < now ? [...gaps, { from: covered, to: now, next: null }] : gaps;
 }
 
-function findLongest<T extends Period>(periods: readonly T[]): T | null {
-  return periods.reduce<T | null>(
+function findLongest(waits: readonly Wait[]): Wait | null {
+  return waits.reduce<Wait | null>(
     (most, each) => (most === null || each.to - each.from > most.to - most.from ? each : most),
     null,
   );
-}
-
-function overlapOf(a: Period, b: Period): number {
-  return Math.min(a.to, b.to) - Math.max(a.from, b.from);
 }

@@ -158,13 +158,14 @@ export function listEntries({
  * their answer.
  */
 export function findLateRepair({ repairs, impact }: FaultResult): Repair | undefined {
-  return repairs.find(({ role }) => role === 'late' || impact.kind === 'unnoticed');
+  return repairs.find(({ isLate }) => isLate || impact.kind === 'unnoticed');
 }
 
 /** A result stays by its fault, unless Why? lists causes that have to lead up to it. */
 function resultEntry(result: FaultResult, isExplained: boolean): Entry {
   const repair = isExplained ? undefined : findLateRepair(result);
-  const event = repair === undefined ? result.event : repair.actions[0].event - 1;
+  const place = isExplained ? result.event : result.listedAt;
+  const event = repair === undefined ? place : repair.actions[0].event - 1;
   return { kind: 'result', key: `result ${result.faults[0].event}`, event, result };
 }
 

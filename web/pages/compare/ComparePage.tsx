@@ -128,7 +128,8 @@ function SideBySideScenes({
 }): ReactElement {
   const stage = useStore((state) => state.stage);
   const marks = useStore(visibleMarks);
-  const { headline, broken, results, scripts, borrowed } = viewModel;
+  const { headline, broken, costs, scripts, borrowed } = viewModel;
+  const results = { mine: costs?.mine.result ?? null, theirs: costs?.theirs.result ?? null };
   const verdicts = typeof scripts === 'number' ? null : scripts;
   const scaleUs = Math.max(outageUs(results.mine), outageUs(results.theirs));
   return (

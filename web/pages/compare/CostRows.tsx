@@ -1,6 +1,7 @@
 /** The rows that begin a comparison: which run passes its script, and the figures of both runs' result cards. */
 import type { ReactElement, ReactNode } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
+import type { OutcomeCounts } from '../../../src/text/measurements.ts';
 import type { ComparedCosts, RunCost } from '../../../src/view/compare/costs.ts';
 import { COST_TEXT } from '../../text/compare.ts';
 import { impactText } from '../../text/fault-result.ts';
@@ -11,8 +12,6 @@ interface CostRow {
   readonly mine: ReactNode;
   readonly theirs: ReactNode;
 }
-
-const CARDS_MAX = 3;
 
 export function listScriptRows(scripts: ScriptVerdicts): CostRow[] {
   if (scripts === null || typeof scripts === 'number') return [];
@@ -29,35 +28,34 @@ export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
     mine: cell(mine),
     theirs: cell(theirs),
   });
-  const outcomes = mine.writes === null && theirs.writes === null ? [] : (['failed', 'unknown'] as const);
+  const outcomes = writesOf(mine) === null && writesOf(theirs) === null ? [] : (['failed', 'unknown'] as const);
 
   return [
-    row(COST_TEXT.result, (cost) => <Impacts {...cost} />),
+    row(COST_TEXT.result, (cost) => <Impact {...cost} />),
     ...outcomes.map((outcome) =>
-      row(COST_TEXT[outcome], ({ writes }) =>
-        writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>,
-      ),
+      row(COST_TEXT[outcome], (cost) => {
+        const writes = writesOf(cost);
+        return writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>;
+      }),
     ),
     row(COST_TEXT.leader, ({ leader }) => <b>{leader ?? COST_TEXT.noLeader}</b>),
   ];
 }
 
-function Impacts({ cards, hasFault }: RunCost): ReactElement {
-  if (cards.length === 0) return <p className="muted">{hasFault ? COST_TEXT.noCard : COST_TEXT.noFault}</p>;
+/** A program's result counts its own work instead. */
+function writesOf({ result }: RunCost): OutcomeCounts | null {
+  return result === null || result.application?.hasPrograms === true ? null : result.writes;
+}
 
+function Impact({ result }: RunCost): ReactElement {
+  if (result === null) return <p className="muted">{COST_TEXT.noFault}</p>;
+
+  const [before, figure, after] = impactText(result);
   return (
-    <>
-      {cards.slice(0, CARDS_MAX).map((card) => {
-        const [before, figure, after] = impactText(card);
-        return (
-          <p key={card.event}>
-            {before}
-            <b>{figure}</b>
-            {after}
-          </p>
-        );
-      })}
-      {cards.length > CARDS_MAX && <p className="muted">{COST_TEXT.laterCards(cards.length - CARDS_MAX)}</p>}
-    </>
+    <p>
+      {before}
+      <b>{figure}</b>
+      {after}
+    </p>
   );
 }
