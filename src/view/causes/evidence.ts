@@ -46,6 +46,7 @@ const DETAIL_NOTES: ReadonlySet<EventNote['type']> = new Set([
   'handler-closed',
   'connection-reset',
   'packet-overdue',
+  'disk-failed',
   'vote-adopted',
   'elected',
   'established',

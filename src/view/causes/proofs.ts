@@ -46,6 +46,18 @@ export function proveTimeout(run: RecordedRun, event: NotedEvent): Proof | null 
   return faults && toProof(faults);
 }
 
+/** The fault that made a server's disk fail in its latest role. A server only finds a flag, so no chain leads there. */
+export function proveDiskFailure(run: RecordedRun, node: number): Proof {
+  const notes = run.evidence.details.flatMap((entry) => (entry.node === node ? entry.notes : []));
+  const failure = notes.findLast(({ type }) => type === 'disk-failed' || type === 'elected');
+  if (failure?.type !== 'disk-failed') return [];
+
+  const setting = failure.error === 'full' ? 'full' : 'failing';
+  const isCause = (action: Action): boolean =>
+    action.type === 'disk' && action.node === node && Boolean(action.faults[setting]);
+  return proveActions(run, 0, isCause).slice(-1);
+}
+
 /** The faults that let nothing through, from the sending of a packet that's still due. */
 export function proveBlocked({ evidence }: Recorded, silence: Silence): Proof {
   return toProof(blockingFaults(evidence.faultSnapshots, [silence], ({ severity }) => severity === 'total'));

@@ -5,6 +5,7 @@
 
 import type { Print } from '../application/story/record.ts';
 import type { CausalStep } from '../causes/evidence.ts';
+import type { FaultAction } from './fault-actions.ts';
 import type { FaultResult } from './fault-results.ts';
 import type { FailedLine } from './history.ts';
 import type { Repair } from './repairs.ts';
@@ -86,7 +87,7 @@ export function findLastingExchange({
   if (action === undefined) return null;
 
   const since = rows.filter(({ last }) => last.event > action.first);
-  const isRepair = action.last.facts.kind === 'fault' && action.last.facts.actions.some((each) => each.isRepair);
+  const isRepair = actionsOf(action).some((each) => each.isRepair);
   const catchUp = isRepair
     ? since.findLast(({ first, last }) => last.sequence.topic === 'sync' && first > action.first)
     : undefined;
@@ -208,7 +209,7 @@ function rowEntries(
   const reasons = listReasons(others, event, own.last);
   const rest = others.filter((row) => !reasons.includes(row) && (!open.isAtCursor || row.first <= event));
   const earlier = rest.filter((row) => row.event <= event);
-  const action = findLeadingAction(earlier);
+  const action = findLeadingAction(earlier, rows.find(({ first }) => first === open.first)?.steps[0], open.first);
 
   // If other rows came in between, the action also keeps its place above them.
   const listed = action === earlier.at(-1) ? rest.filter((row) => row !== action) : rest;
@@ -216,14 +217,21 @@ function rowEntries(
 }
 
 /**
- * Returns the action right before a takeover, or else the latest one if it cost the quorum that no takeover has
- * restored since.
+ * Returns the repair that made a quorum possible during an election, or else the last fault that's proven to have begun
+ * it.
  */
-function findLeadingAction(earlier: readonly StoryRow[]): StoryRow | null {
-  const row = earlier.findLast((each) => isAction(each) || each.last.sequence.topic === 'election');
-  if (row?.last.facts.kind !== 'fault') return null;
+function findLeadingAction(earlier: readonly StoryRow[], trigger: Step | undefined, start: number): StoryRow | null {
+  const rows = earlier.filter(isAction);
+  const lack = rows.findLastIndex((row) => actionsOf(row).at(-1)?.isQuorumPossible === false);
+  const repair = lack === -1 ? undefined : rows[lack + 1];
+  if (repair !== undefined && repair.event > start) return repair;
 
-  return row === earlier.at(-1) || row.last.facts.actions.at(-1)?.hasQuorum === false ? row : null;
+  const blames: readonly number[] = (trigger?.facts.kind === 'trigger' ? trigger.facts.blames : undefined) ?? [];
+  return rows.findLast((row) => actionsOf(row).some(({ event }) => blames.includes(event))) ?? null;
+}
+
+function actionsOf({ last: { facts } }: StoryRow): readonly FaultAction[] {
+  return facts.kind === 'fault' ? facts.actions : [];
 }
 
 /** Clients may lose their connections before any server notices, so the rows that lead right up to a takeover count too. */

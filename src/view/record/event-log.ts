@@ -37,6 +37,7 @@ import {
 import { recordHoldup } from '../live/holdup.ts';
 import { isLoopEvent } from '../live/loops.ts';
 import { isOffCourse } from '../live/steps.ts';
+import { recordTakeoverCause } from '../live/takeover-cause.ts';
 import { isLeftoverNote } from '../live/takeover.ts';
 import {
   addEventToDiagram,
@@ -223,6 +224,7 @@ export function logEvent(
   recordExpiry(eventLog, ensemble.world);
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });
+  recordTakeoverCause(eventLog.live.steps, { ensemble, evidence: eventLog, trace });
   if (hasApplication(ensemble, eventLog.live.application)) recordExchanges(eventLog.exchanges, ensemble);
   recordHighlights(eventLog.highlights, ensemble);
   const [committed] = recordCommits(eventLog.commits, ensemble);
