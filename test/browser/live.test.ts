@@ -273,6 +273,41 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
   });
 
+  test('quiet traffic leaves its animations to the compositor, and takes few animation frames', async () => {
+    const page = await open('#s=basics/live-group&seed=1&e=5000', WIDE);
+    await atEvent(page, 5000);
+    await play(page);
+    const { animated, framesPerRequest } = await page.evaluate(async () => {
+      const requestFrame = requestAnimationFrame.bind(window);
+      const { value: post } = Object.getOwnPropertyDescriptor(Worker.prototype, 'postMessage')!;
+      const properties = new Set<string>();
+      let [frames, requests] = [0, 0];
+      window.requestAnimationFrame = (draw) => {
+        frames += 1;
+        for (const { effect } of document.getAnimations()) {
+          for (const key of (effect as KeyframeEffect).getKeyframes().flatMap(Object.keys)) properties.add(key);
+        }
+        return requestFrame(draw);
+      };
+
+      await new Promise<void>((resolve) => {
+        Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]): void {
+          requests += 1;
+          if (requests >= 20 && properties.has('transform')) resolve();
+          Reflect.apply(post as () => void, this, args);
+        };
+      });
+
+      Object.assign(Worker.prototype, { postMessage: post });
+      window.requestAnimationFrame = requestFrame;
+      return { animated: [...properties], framesPerRequest: frames / requests };
+    });
+
+    const timing = ['offset', 'computedOffset', 'easing', 'composite'];
+    expect(animated.filter((key) => ![...timing, 'opacity', 'transform', 'translate'].includes(key))).toEqual([]);
+    expect(framesPerRequest).toBeLessThan(3);
+  });
+
   test('without animation frames, as in a hidden tab, the page sends its worker nothing', async () => {
     const page = await open(LIVE);
     await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(3);

@@ -2,35 +2,66 @@
 
 type Listener = (time: number) => void;
 
-/** Listeners, each with the virtual time it received last. */
-const listeners = new Map<Listener, number>();
+interface Subscription {
+  readonly resolutionUs: number;
+  /** The virtual time that the listener received last. */
+  seen: number;
+}
+
+const listeners = new Map<Listener, Subscription>();
 
 /**
  * Calls the listener with the shown virtual time at the next animation frame, and at every later frame where that time
- * has changed.
+ * has changed. Playback may skip the frames in which less than `resolutionUs` would pass.
  */
-export function onTick(listener: Listener): () => void {
-  listeners.set(listener, NaN);
+export function onTick(listener: Listener, resolutionUs = 0): () => void {
+  listeners.set(listener, { resolutionUs, seen: NaN });
   wake();
   return () => listeners.delete(listener);
 }
 
-/** Advances the time at each animation frame, until it returns false. */
-type Player = (now: number) => boolean;
+/** The resolution of a time that's shown in tenths of a second. */
+export const TENTH_US = 100_000;
+
+/** Returns the shortest virtual time in which something on the page moves. */
+export function finestResolutionUs(): number {
+  return Math.min(...listeners.values().map(({ resolutionUs }) => resolutionUs));
+}
+
+/** Advances the time. Returns for how many milliseconds it has nothing more to do, or null once playback has ended. */
+type Player = (now: number) => number | null;
+
+/** A shorter rest wouldn't skip an animation frame. */
+const REST_MIN_MS = 17;
 
 let player: Player | null = null;
 let isAwake = false;
+let restTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function startPlaybackLoop(advance: Player): void {
   player = advance;
   wake();
 }
 
-/** Requests an animation frame. Frames are requested only while time moves, so an idle page costs nothing. */
+/** Requests an animation frame. Even one in which nothing changes costs the browser a pass through all its threads. */
 function wake(): void {
   if (isAwake) return;
   isAwake = true;
+  clearTimeout(restTimer);
   requestAnimationFrame(tick);
+}
+
+function runPlayer(now: number): number | null {
+  const restMs = player?.(now) ?? null;
+  if (restMs === null) player = null;
+  return restMs;
+}
+
+/** A timer never follows an animation frame that's still pending, so playback stands still in a hidden tab. */
+function rest(ms: number | null): void {
+  if (ms === null || isAwake) return;
+  if (ms < REST_MIN_MS) wake();
+  else restTimer = setTimeout(() => rest(runPlayer(performance.now())), Math.ceil(ms));
 }
 
 const TWEEN_MS = 220;
@@ -66,8 +97,14 @@ export function prefersReducedMotion(): boolean {
 
 /** Handles one animation frame: advances the shown time and notifies the listeners. */
 function tick(now: number): void {
-  isAwake = false;
-  if (player?.(now) === false) player = null;
+  // The page is still awake here, because this frame already draws whatever time the player shows.
+  let restMs;
+  try {
+    restMs = runPlayer(now);
+  } finally {
+    isAwake = false;
+  }
+
   if (tween !== null) {
     const part = Math.min(1, Math.max(0, (now - tween.begun) / TWEEN_MS));
     const eased = 1 - (1 - part) * (1 - part);
@@ -75,11 +112,11 @@ function tick(now: number): void {
     if (part === 1) tween = null;
   }
 
-  for (const [listener, lastSeen] of listeners) {
-    if (lastSeen === shown) continue;
-    listeners.set(listener, shown);
+  for (const [listener, subscription] of listeners) {
+    if (subscription.seen === shown) continue;
+    subscription.seen = shown;
     listener(shown);
   }
 
-  if (player !== null || tween !== null) wake();
+  rest(tween === null ? restMs : 0);
 }

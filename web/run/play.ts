@@ -10,7 +10,7 @@ import { LESSON_SPEED, REAL_TIME, SPEEDS } from '../store/speeds.ts';
 import type { CursorDestination } from '../protocol/protocol.ts';
 import { eventCaption } from '../text/captions.ts';
 import { writeAddress } from './address-bar.ts';
-import { prefersReducedMotion, startPlaybackLoop, shownTime, showTime } from './clock.ts';
+import { finestResolutionUs, prefersReducedMotion, startPlaybackLoop, shownTime, showTime } from './clock.ts';
 import { sendQuery } from './connection.ts';
 import { pause, enqueuePaused, halt, move, send } from './controller.ts';
 import { beatDestination } from './first-beat.ts';
@@ -25,6 +25,7 @@ import {
   offerCaption,
   passRequests,
   passUserAction,
+  readingTimeLeftMs,
 } from './playback/pacer.ts';
 import { enqueue, isBusy, type Turn } from './queue.ts';
 
@@ -68,7 +69,7 @@ export function resume(turn: Turn): void {
     draft.caption = pacer.caption;
   });
 
-  startPlaybackLoop(onAnimationFrame);
+  startPlaybackLoop(advance);
   writeAddress();
 }
 
@@ -103,38 +104,36 @@ export function changeSpeed(by: number): void {
   update((draft) => void (draft.speed = SPEEDS[index] ?? draft.speed));
 }
 
-/** Returns whether the run still plays. */
-function onAnimationFrame(now: number): boolean {
+/** Moves the clock. Returns for how many milliseconds it may then rest, or null if the run no longer plays. */
+function advance(now: number): number | null {
   const state = getState();
-  if (!isRunPlaying(state)) return false;
+  if (!isRunPlaying(state)) return null;
 
+  // An animation frame's time is when it began, which may be before the last timer fired.
   const ms = Math.min(TICK_MAX_MS, Math.max(0, now - lastTick));
-  lastTick = now;
+  lastTick = Math.max(lastTick, now);
   pacer.now += ms;
   if (
     state.lessonProgress !== null &&
     state.lesson !== null &&
     shouldHoldPlayback(state.lesson, currentStep(state)?.figure, now)
   ) {
-    return true;
+    return 0;
   }
 
   owedMs = Math.min(state.lessonProgress === null ? OWED_MAX_MS : TICK_MAX_MS, owedMs + ms);
-  if (isBusy()) return true;
+  // The frame that's on its way ends the rest.
+  if (isBusy()) return frameCostMs === null ? FRAME_EVERY_MS : 0;
 
   frameCostMs ??= now - lastRequest;
-  if (state.lessonProgress !== null) playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
-  else if (state.speed === null) playPaced(state, now);
-  else {
-    leaveCourse(pacer);
-    const isRecent =
-      state.speed < REAL_TIME && state.cursor.time - (state.narration?.at ?? -Infinity) < 2 * state.speed;
-    offerCaption(pacer, state, isRecent ? eventCaption(state) : null);
-    publish({ factor: state.speed / REAL_TIME, step: null });
-    playAtSpeed(state, state.speed, now);
-  }
+  if (state.lessonProgress !== null) return playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
+  if (state.speed === null) return playPaced(state, now);
 
-  return true;
+  leaveCourse(pacer);
+  const isRecent = state.speed < REAL_TIME && state.cursor.time - (state.narration?.at ?? -Infinity) < 2 * state.speed;
+  offerCaption(pacer, state, isRecent ? eventCaption(state) : null);
+  publish({ factor: state.speed / REAL_TIME, step: null });
+  return playAtSpeed(state, state.speed, now);
 }
 
 function publish(wanted: Pace): void {
@@ -145,7 +144,7 @@ function publish(wanted: Pace): void {
   }
 }
 
-function playPaced(state: State, now: number): void {
+function playPaced(state: State, now: number): number {
   const next = nextClockMove(pacer, state, prefersReducedMotion());
   publish(next.pace);
   if (next.kind === 'run') {
@@ -157,35 +156,54 @@ function playPaced(state: State, now: number): void {
   else if (next.kind === 'arrive') void enqueue((turn) => requestFrame(turn, { rest: next.end }, now), 'frame');
   else if (next.kind === 'glide' && needsFrame(next.time, now)) playTo(next.time, now);
   else if (next.kind === 'glide') showTime(next.time);
+  return next.kind === 'hold' ? Math.min(FRAME_EVERY_MS, readingTimeLeftMs(pacer)) : 0;
 }
 
 /** Whether a time on a course takes a new frame, because it's past the next event. */
 export function needsFrame(time: number, now: number): boolean {
   frameCostMs ??= now - lastRequest;
-  return time >= (getState().cursor.nextAt ?? Infinity) && isFrameDue(now, 0);
+  return time >= (getState().cursor.nextAt ?? Infinity) && cooldownMs(now) <= 0;
 }
 
-function isFrameDue(now: number, everyMs: number): boolean {
-  return now - lastRequest >= Math.max(everyMs, Math.min(OWED_MAX_MS / 2, (frameCostMs ?? 0) / FRAME_SHARE));
+/** Returns how long it is until this machine can afford another frame. */
+function cooldownMs(now: number): number {
+  return lastRequest + Math.min(OWED_MAX_MS / 2, (frameCostMs ?? 0) / FRAME_SHARE) - now;
 }
 
 /**
  * Advances the clock at a constant speed, but never past the next event until a new frame arrives, because playback may
- * pause there.
+ * pause there. Returns the milliseconds until the picture changes again.
  */
-function playSteadily({ cursor, live }: State, speed: number, now: number, steps?: 'shown' | 'all'): void {
-  const time = shownTime() + (speed * owedMs) / 1000;
+function playSteadily({ cursor, live }: State, speed: number, now: number, steps?: 'shown' | 'all'): number {
+  const usPerMs = speed / 1000;
+  const time = shownTime() + usPerMs * owedMs;
+
+  // Frames are due at round times, so that the clock's digits count evenly, and are painted with the rest.
+  const frameUs = usPerMs * FRAME_EVERY_MS;
+  const frameInMs = Math.max((nextMultiple(cursor.time, frameUs) - time) / usPerMs, cooldownMs(now));
   const isLeavingStep = live.step !== null && isAtStep(cursor, live.step);
-  if (isLeavingStep || isFrameDue(now, FRAME_EVERY_MS)) playTo(time, now, steps);
-  else if (time < (cursor.nextAt ?? 0)) showTime(time);
-  else return;
+  if (isLeavingStep || frameInMs <= 0) {
+    owedMs = 0;
+    playTo(time, now, steps);
+    return FRAME_EVERY_MS;
+  }
+
+  const restMs = Math.min(FRAME_EVERY_MS, frameInMs);
+  if (time >= (cursor.nextAt ?? 0)) return restMs;
+
   owedMs = 0;
+  showTime(time);
+  const movesPerFrame = Math.max(1, Math.round(frameUs / finestResolutionUs()));
+  if (movesPerFrame === Infinity) return 0;
+  return Math.min(restMs, (nextMultiple(time, frameUs / movesPerFrame) - time) / usPerMs);
 }
 
+const nextMultiple = (value: number, step: number): number => (Math.floor(value / step) + 1) * step;
+
 /** Below real time, the stretches without messages are fast-forwarded. */
-function playAtSpeed(state: State, speed: number, now: number): void {
+function playAtSpeed(state: State, speed: number, now: number): number {
   const { cursor, stage, lessonProgress } = state;
-  if (cursor.nextAt === null) return;
+  if (cursor.nextAt === null) return 0;
   if (speed >= REAL_TIME) return playSteadily(state, speed, now);
 
   const view = {
@@ -197,8 +215,9 @@ function playAtSpeed(state: State, speed: number, now: number): void {
 
   const { time, isFast } = advancePlayback(view, shownTime(), speed, owedMs);
   owedMs = 0;
-  if (time >= cursor.nextAt && (lessonProgress !== null || isFast || isFrameDue(now, 0))) playTo(time, now);
+  if (time >= cursor.nextAt && (lessonProgress !== null || isFast || cooldownMs(now) <= 0)) playTo(time, now);
   else showTime(time);
+  return 0;
 }
 
 function playTo(wanted: number, now: number, steps?: 'shown' | 'all'): void {

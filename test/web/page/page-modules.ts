@@ -8,6 +8,7 @@ import type * as Beat from '../../../web/run/beat.ts';
 import type * as Branches from '../../../web/run/branches.ts';
 import type * as BugToggle from '../../../web/run/bug-toggle.ts';
 import type * as Challenge from '../../../web/run/challenge.ts';
+import type * as Clock from '../../../web/run/clock.ts';
 import type * as Compare from '../../../web/run/compare.ts';
 import type * as Connection from '../../../web/run/connection.ts';
 import type * as Controller from '../../../web/run/controller.ts';
@@ -35,6 +36,7 @@ export type PageModules = typeof Commands &
   typeof Branches &
   typeof BugToggle &
   typeof Challenge &
+  typeof Clock &
   typeof Compare &
   typeof Connection &
   typeof Controller &
@@ -63,6 +65,7 @@ export const PAGE_MODULES = [
   'web/run/branches.ts',
   'web/run/bug-toggle.ts',
   'web/run/challenge.ts',
+  'web/run/clock.ts',
   'web/run/compare.ts',
   'web/run/connection.ts',
   'web/run/controller.ts',

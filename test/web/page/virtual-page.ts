@@ -43,6 +43,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
   const location = { hash, search: '', href: 'http://localhost/' };
   const session = { ...options.session };
   const worker = { delayMs: options.delayMs ?? 0, unanswered: 0, requests: 0, crash: () => {} };
+  const screen = { frames: 0 };
 
   const shared = {
     ...SHARED,
@@ -55,7 +56,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
 
   const history = historyOf(location, options.entry);
   const load = moduleLoader(shared, {
-    ...timeGlobals(clock, options),
+    ...timeGlobals(clock, screen, options),
     location,
     history,
     document: {
@@ -83,6 +84,7 @@ export function startPage(hash: string, options: PageOptions = {}) {
     history,
     options,
     worker,
+    screen,
     pass: (ms: number) => clock.pass(ms),
     /** Lets time pass until the worker is idle and the address is written. */
     settle: async () => {
@@ -115,13 +117,16 @@ function historyOf(location: { hash: string }, state: unknown = null) {
   };
 }
 
-function timeGlobals(clock: VirtualClock, { reducesMotion = false, session }: PageOptions) {
+function timeGlobals(clock: VirtualClock, screen: { frames: number }, { reducesMotion = false, session }: PageOptions) {
   return {
     window: { setTimeout: clock.schedule },
     setTimeout: clock.schedule,
     clearTimeout: clock.cancel,
     setInterval: () => 0,
-    requestAnimationFrame: (draw: (now: number) => void) => clock.schedule(() => draw(clock.now), 16),
+    requestAnimationFrame: (draw: (now: number) => void) => {
+      screen.frames += 1;
+      return clock.schedule(() => draw(clock.now), 16);
+    },
     performance: {
       now: () => clock.now,
       getEntriesByType: () => [{ type: session === undefined ? 'navigate' : 'reload' }],

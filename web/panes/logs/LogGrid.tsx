@@ -112,7 +112,7 @@ function Backdrop({ columns, rows, highlight }: BackdropProps): ReactElement {
           />
         ),
         highlight.nodes.includes(row.node) && (
-          <i key={row.node} className="log-chosen" style={{ gridArea: `${row.line} / 1 / auto / -1` }} />
+          <i key={row.node} className="log-chosen" data-row style={{ gridArea: `${row.line} / 1 / auto / -1` }} />
         ),
         ...(row.span === 0 ? [] : divergedCellRanges(row)).map(([from, to]) => (
           <i

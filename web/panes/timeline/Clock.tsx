@@ -1,7 +1,7 @@
 /** The virtual time, with its pace during playback and its place in the story while paused. */
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { shortTimeText, timeText, tenthsText } from '../../../src/text/time.ts';
-import { onTick, shownTime } from '../../run/clock.ts';
+import { onTick, shownTime, TENTH_US } from '../../run/clock.ts';
 import { lastKnownEvent } from '../../store/outline.ts';
 import { playbackView } from '../../store/playback-bar.ts';
 import { isRunPlaying } from '../../store/playback.ts';
@@ -22,15 +22,14 @@ export function Clock(): ReactElement {
   const format =
     pace === null ? timeText : pace.factor >= 1 ? tenthsText : pace.factor === 0 ? shortTimeText : timeText;
   const digits = useRef<HTMLElement>(null);
-  useEffect(
-    () =>
-      onTick((time) => {
-        if (digits.current !== null && digits.current.textContent !== format(time)) {
-          digits.current.textContent = format(time);
-        }
-      }),
-    [format],
-  );
+  useEffect(() => {
+    const show = (time: number): void => {
+      if (digits.current !== null && digits.current.textContent !== format(time)) {
+        digits.current.textContent = format(time);
+      }
+    };
+    return onTick(show, format === tenthsText ? TENTH_US : 0);
+  }, [format]);
 
   const isComputing = useIsStuck(pace !== null && pace.factor >= 1);
   const step = pace?.step ?? null;

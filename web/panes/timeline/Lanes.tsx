@@ -18,7 +18,7 @@ import { cursorPlace } from '../../../src/view/timeline/step-axis.ts';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import { setSelection } from '../../run/select.ts';
-import { onTick } from '../../run/clock.ts';
+import { onTick, TENTH_US } from '../../run/clock.ts';
 import { goTo, refreshFrame, moveCursor } from '../../run/controller.ts';
 import { useHighlight } from '../../run/highlight.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
@@ -271,8 +271,9 @@ function Cursor({ layout: { viewModel, x, width, stepAxis } }: LayoutProps): Rea
   useEffect(() => {
     const xOf = (at: number): number =>
       stepAxis === undefined ? x(at) : cursorPlace(stepAxis, { event, at }, resting) * width;
-    return onTick((shown) => line.current?.style.setProperty('translate', `${Math.round(xOf(shown))}px`));
-  }, [x, stepAxis, width, event, resting]);
+    const pixelUs = TENTH_US / Math.abs(xOf(time + TENTH_US) - xOf(time));
+    return onTick((shown) => line.current?.style.setProperty('translate', `${Math.round(xOf(shown))}px`), pixelUs);
+  }, [x, stepAxis, width, event, time, resting]);
 
   return (
     <>

@@ -141,6 +141,11 @@ export function passRequests(pacer: Pacer, { cursor }: PacedView): void {
   if (pacer.caption?.isAboutState === false) pacer.caption = null;
 }
 
+/** Returns for how much longer the clock stays at a step, so that its caption can be read. */
+export function readingTimeLeftMs({ glide, leavesAt, now }: Pacer): number {
+  return glide === null && leavesAt !== null ? leavesAt - now : 0;
+}
+
 function isHurried({ hurriedUntil }: Pacer, { sequence }: Step): boolean {
   return isUsersRequest(sequence) && sequence.first <= hurriedUntil;
 }

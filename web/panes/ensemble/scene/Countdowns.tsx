@@ -9,7 +9,7 @@ import { COUNTDOWN_LABELS } from '../../../text/ensemble.ts';
 import { boxWithoutBubble, CHIP } from '../layout/clients.ts';
 import type { SceneLayout } from '../layout/layout.ts';
 import { classNames } from './context.tsx';
-import type { AnimationClock } from './Traffic.tsx';
+import { ticksFor, type AnimationClock } from './Traffic.tsx';
 import { tenthsText } from '../../../../src/text/time.ts';
 import './live.css';
 
@@ -23,7 +23,9 @@ interface Props {
 
 export function Countdowns({ countdowns, layout, clock, asking }: Props): ReactElement {
   // Draws again only when a figure changes.
-  useSyncExternalStore(clock.subscribe, () => countdowns.map(({ endsAt }) => tenthsText(endsAt - clock.now())).join());
+  useSyncExternalStore(ticksFor(countdowns, clock), () =>
+    countdowns.map(({ endsAt }) => tenthsText(endsAt - clock.now())).join(),
+  );
 
   const time = clock.now();
   const readingOf = ({ kind, peer, endsAt, lengthUs, isOld }: Countdown): Reading => ({

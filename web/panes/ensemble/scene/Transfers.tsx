@@ -12,7 +12,7 @@ import type { SceneLayout } from '../layout/layout.ts';
 import { longTransfers, nodeName } from '../lookups.ts';
 import type { SceneView } from './context.tsx';
 import { ServerBar } from './Countdowns.tsx';
-import type { AnimationClock } from './Traffic.tsx';
+import { ticksFor, type AnimationClock } from './Traffic.tsx';
 import { tenthsText } from '../../../../src/text/time.ts';
 
 const STEP_US = 100_000;
@@ -30,7 +30,7 @@ interface Props {
 
 export function Transfers({ view: { stage, layout }, clock, box }: Props): ReactElement {
   const transfers = longTransfers(stage);
-  const time = useSyncExternalStore(clock.subscribe, () =>
+  const time = useSyncExternalStore(ticksFor(transfers, clock), () =>
     transfers.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US,
   );
   const snap = findMainSnap(transfers);
