@@ -28,7 +28,10 @@ interface CheckerState {
   readonly measurements: MeasurementState;
 }
 
-export interface ScenarioChecker extends CheckerState, RunMonitor, Copyable<ScenarioChecker> {}
+export interface ScenarioChecker extends CheckerState, RunMonitor, Copyable<ScenarioChecker> {
+  /** Returns a monitor of this scenario that has seen what `played` has seen. See `resumeRun`. */
+  readonly resume: (played: CheckerState) => ScenarioChecker;
+}
 
 export type ScenarioSimulation = Simulation<ScenarioChecker>;
 
@@ -84,6 +87,14 @@ export function makeScenarioChecker(
       const copied = { outcome: copyExpectationState(outcome), measurements: copyMeasurementState(measurements) };
       const rules = listApplicationRules(scenario, copied);
       return makeScenarioChecker(scenario, { ...copied, checker: copyChecker(checker, rules) }, end);
+    },
+    resume: (played) => {
+      const state = {
+        checker: played.checker,
+        outcome: { ...played.outcome, wanted: outcome.wanted },
+        measurements: { ...played.measurements, measuredLines: measurements.measuredLines },
+      };
+      return makeScenarioChecker(scenario, state, end).copy();
     },
   };
 }

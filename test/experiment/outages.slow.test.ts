@@ -8,6 +8,7 @@ import { describeCell, describeHeadline, describeOtherCells } from '../../src/ex
 import {
   defeatsMajority,
   listFailedRuns,
+  listRuns,
   nameRun,
   summarizeCells,
   type MapCell,
@@ -15,6 +16,7 @@ import {
 import { readLayout, withLayout } from '../../src/experiment/outages/layout.ts';
 import { parseOutageMap, type OutageMap } from '../../src/experiment/outages/map.ts';
 import { measureOutage } from '../../src/experiment/outages/measure.ts';
+import { findOpening, type PlayedOpenings } from '../../src/experiment/outages/openings.ts';
 import { writeRunText } from '../../src/experiment/outages/run-text.ts';
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 import { drawCells, openMapRun, READY_MAP_FILE, runMap, THREE_SITES } from '../generated/ready-map.ts';
@@ -141,6 +143,40 @@ test("an observer that reaches a quorum can't lead it", () => {
   const [outcome] = runMap(map).values();
 
   expect(outcome).toMatchObject({ status: 'down', hasMajority: false, outageUs: 0 });
+});
+
+test.for([
+  ['sites', `${THREE_SITES}clients: [alice]\nscript: [{ alice: create /a }]`, 25, 'shared'],
+  ['own faults', 'outages: [power, { pause: s1 }, { cut: s1 > s2, for: 5s }, { cut: s2 > s3 }]', 1, 'shared'],
+  ['a failing script', 'outages: power\nscript: [{ check: s1 is down }]', 1, 'unshared'],
+] as const)('a shared opening changes no outcome, and saves its events: %s', ([, text, stride, expected]) => {
+  const map = ledBy(parse(text), 's1');
+  const keys = listRuns(map, new Map()).filter((_, i) => i % stride === 0);
+  const openings: PlayedOpenings = new Map();
+  let played = 0;
+
+  const alone = keys.map((key) => measureOutage(openMapRun(map, key)).outcome);
+  const shared = keys.map((key) => measureOutage(openMapRun(map, key), { openings, onEvent: () => played++ }).outcome);
+  expect(shared).toEqual(alone);
+
+  const saved = alone.reduce((sum, { events }) => sum + events, 0) - played;
+  expect([openings.size, saved > 0]).toEqual(expected === 'shared' ? [1, true] : [0, false]);
+});
+
+test('runs with another leader, seed, setting, or script have openings of their own', () => {
+  const key = { faults: ['s1-off'], leader: 's1', seed: '1' };
+  const keyOf = (text: string, change = {}) =>
+    findOpening(openMapRun(parse(`outages: power\n${text}`), { ...key, ...change }))?.key;
+
+  expect(keyOf('', { faults: ['s2-off', 's3-off'] })).toBe(keyOf(''));
+  const others = [
+    keyOf('', { leader: 's2' }),
+    keyOf('', { seed: '2' }),
+    keyOf('network: { latency: 9ms }'),
+    keyOf('script: [{ wait: 1s }]'),
+    keyOf('script: [{ wait: 2s }]'),
+  ];
+  expect(new Set([keyOf(''), ...others]).size).toBe(6);
 });
 
 test('a run that takes too many events says so', () => {

@@ -6,6 +6,7 @@ import { listCureCandidates } from '../../src/experiment/outages/cures.ts';
 import { diagnoseOutage } from '../../src/experiment/outages/diagnose.ts';
 import { parseOutageMap, type OutageMap } from '../../src/experiment/outages/map.ts';
 import { measureOutage, type OutageOutcome } from '../../src/experiment/outages/measure.ts';
+import type { PlayedOpenings } from '../../src/experiment/outages/openings.ts';
 import { writeRunText, type MapRunKey } from '../../src/experiment/outages/run-text.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -26,8 +27,9 @@ export function openMapRun(map: OutageMap, key: MapRunKey, traced = false) {
 
 export function runMap(map: OutageMap): MapResults {
   const results = new Map<string, OutageOutcome>();
+  const openings: PlayedOpenings = new Map();
   for (let keys = listPendingRuns(map, results); keys.length > 0; keys = listPendingRuns(map, results)) {
-    for (const key of keys) results.set(nameRun(key), measureOutage(openMapRun(map, key)).outcome);
+    for (const key of keys) results.set(nameRun(key), measureOutage(openMapRun(map, key), { openings }).outcome);
   }
   return results;
 }

@@ -6,6 +6,7 @@ import type { RunKey } from '../../experiment/experiment.ts';
 import type { CureCandidate } from '../../experiment/outages/cures.ts';
 import { diagnoseOutage, type Diagnosis } from '../../experiment/outages/diagnose.ts';
 import { measureOutage, type OutageOutcome } from '../../experiment/outages/measure.ts';
+import type { PlayedOpenings } from '../../experiment/outages/openings.ts';
 import { measureRun, type RunOutcome } from '../../experiment/outcome.ts';
 import { recordLatencies, type LatencyData } from '../../experiment/plot/latency-data.ts';
 import { findBlamedBugs } from '../../explain/blamed-bugs.ts';
@@ -45,6 +46,7 @@ const { mutationFiles, readsFiles } = workerData as ExperimentWorkerData;
 for (const file of mutationFiles) await loadCustomMutations(file);
 
 const withLoadedCode = new Set<string>();
+const openings: PlayedOpenings = new Map();
 
 async function readTask({ text, file, seed, options }: ExperimentTask): Promise<readonly [Scenario, RunOptions]> {
   await loadPrograms(text);
@@ -69,7 +71,7 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
     }
 
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };
-    if (task.wanted === 'outage') return { outage: measureOutage(openRun(scenario, options)).outcome };
+    if (task.wanted === 'outage') return { outage: measureOutage(openRun(scenario, options), { openings }).outcome };
     if ('cures' in task.wanted) {
       return { diagnosis: diagnoseOutage(openRun(scenario, { ...options, traced: true }), task.wanted.cures) };
     }

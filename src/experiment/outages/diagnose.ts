@@ -24,7 +24,7 @@ const MOMENT_GAP_US = 13_000_000;
 
 /** The run should be traced, and must end with its writes down. */
 export function diagnoseOutage(run: Run, candidates: readonly CureCandidate[], onEvent?: () => void): Diagnosis {
-  const { outcome, simulation } = measureOutage(run, onEvent);
+  const { outcome, simulation } = measureOutage(run, { onEvent });
   run.ensemble.world.traced = false;
 
   const limits = readLimits(run);

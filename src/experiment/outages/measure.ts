@@ -17,6 +17,7 @@ import { isBlocked } from '../../kernel/link-path.ts';
 import type { PropertyId } from '../../properties/catalog.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { failsRun } from '../../simulation/outcome.ts';
+import { resumeRun } from '../../simulation/resume-run.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
@@ -28,6 +29,7 @@ import {
   type ElectionHistory,
   type Standstill,
 } from '../../view/facts/standstill.ts';
+import { findOpening, keepOpening, type PlayedOpenings } from './openings.ts';
 import { awaitRecovery, EVENTS_MAX, readLimits, type Recovery } from './recovery.ts';
 
 /** A server at the end of a run. */
@@ -63,19 +65,33 @@ export interface OutageOutcome extends Omit<Recovery, 'status'> {
   readonly traceHash: string;
 }
 
+interface MeasureOptions {
+  readonly onEvent?: (() => void) | undefined;
+  /** What earlier runs have played. It saves time, and changes no outcome. */
+  readonly openings?: PlayedOpenings;
+}
+
 /** The simulation can go on from where the outcome was taken. */
 export function measureOutage(
-  run: Run,
-  onEvent?: () => void,
+  opened: Run,
+  { onEvent, openings = new Map() }: MeasureOptions = {},
 ): { readonly outcome: OutageOutcome; readonly simulation: ScenarioSimulation } {
-  const history = makeElectionHistory();
+  const opening = findOpening(opened);
+  const played = opening === null ? undefined : openings.get(opening.key);
+  const run = played === undefined ? opened : resumeRun(opened, played.run);
+  const history = played === undefined ? makeElectionHistory() : copyElectionHistory(played.history);
   const simulation = openSimulation(run, ({ world: { record } }) => {
     onEvent?.();
     for (const note of notesOf(record)) recordElectionNote(history, record.node, note);
   });
 
-  const { ensemble, monitor } = run;
-  const hasStruck = playToFaults(run, simulation);
+  if (opening !== null && played === undefined && playToLine(run, simulation, opening.line)) {
+    keepOpening(openings, opening.key, { run: resumeRun(run, run), history: copyElectionHistory(history) });
+  }
+
+  // The script's last line is the wait after the faults.
+  const { ensemble, monitor, scenario } = run;
+  const hasStruck = playToLine(run, simulation, scenario.lines.length - 1);
   const faultEvent = ensemble.world.events - 1;
   const recovery: Recovery = hasStruck
     ? followFaults(run, simulation)
@@ -104,13 +120,18 @@ export function measureOutage(
   return { outcome, simulation };
 }
 
-/** The script's last line is the wait after the faults. */
-function playToFaults({ ensemble, monitor, scenario }: Run, simulation: ScenarioSimulation): boolean {
-  const { world } = ensemble;
+/** Returns whether the script has reached that line without a failure. */
+function playToLine({ ensemble: { world }, monitor }: Run, simulation: ScenarioSimulation, line: number): boolean {
   const hasFailed = (): boolean => monitor.outcome.scriptDone || monitor.outcome.decided.some(failsRun);
-  const stops = (): boolean => scriptStateOf(world).line >= scenario.lines.length - 1 || hasFailed();
+  const stops = (): boolean => scriptStateOf(world).line >= line || hasFailed();
+  if (hasFailed()) return false;
 
-  return advanceSimulation(simulation, { until: Infinity, events: EVENTS_MAX, stops }) === 'asked' && !hasFailed();
+  const reason = advanceSimulation(simulation, { until: Infinity, events: EVENTS_MAX - world.events, stops });
+  return reason === 'asked' && !hasFailed();
+}
+
+function copyElectionHistory({ choices, adoptions }: ElectionHistory): ElectionHistory {
+  return { choices: [...choices], adoptions: [...adoptions] };
 }
 
 function followFaults(run: Run, simulation: ScenarioSimulation): Recovery {

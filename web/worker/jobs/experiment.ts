@@ -3,6 +3,7 @@ import { parseExperiment, type Experiment } from '../../../src/experiment/experi
 import { diagnoseOutage, type Diagnosis } from '../../../src/experiment/outages/diagnose.ts';
 import { parseOutageMap, type OutageMap } from '../../../src/experiment/outages/map.ts';
 import { measureOutage, type OutageOutcome } from '../../../src/experiment/outages/measure.ts';
+import type { PlayedOpenings } from '../../../src/experiment/outages/openings.ts';
 import { measureRun, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { recordLatencies, type LatencyData } from '../../../src/experiment/plot/latency-data.ts';
 import { isMapText } from '../../../src/scenario/header.ts';
@@ -15,6 +16,8 @@ type Sign = (sign: null) => void;
 
 const FILE = 'scenario';
 const EVENTS_PER_SIGN = 10_000;
+
+const openings: PlayedOpenings = new Map();
 
 export function checkExperiment({ text }: Jobs['experiment']['requested'], sign: Sign): Experiment | OutageMap {
   if (isMapText(text)) return parseOutageMap(text, FILE);
@@ -32,7 +35,7 @@ export function measureSetting({ text, setting, seed }: Jobs['measure']['request
 }
 
 export function measureMapRun({ text }: Jobs['outage']['requested'], sign: Sign): OutageOutcome {
-  return measureOutage(openRun(parseScenario(text, FILE)), makeHeartbeat(sign)).outcome;
+  return measureOutage(openRun(parseScenario(text, FILE)), { onEvent: makeHeartbeat(sign), openings }).outcome;
 }
 
 export function tryCures({ text, candidates }: Jobs['cures']['requested'], sign: Sign): Diagnosis {
