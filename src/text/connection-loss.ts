@@ -1,10 +1,11 @@
-/** Says why a client lost its connection: in the present for Story and its history, and in the past for a failed line. */
+/** Words a lost connection for every interface: what the client saw, and why that happened. */
 
 import { verbOfAction } from '../actions/action-verb.ts';
 import type { Action } from '../actions/action.ts';
 import { unreachable } from '../base/assert.ts';
 import { formatCount, pluralize } from '../base/english.ts';
 import type { NameLookup } from '../ensemble/names.ts';
+import type { LongReply, LossReason } from '../zookeeper/client/note.ts';
 import { describeReasonCode } from './narration/zab.ts';
 
 export type ConnectionLoss =
@@ -28,6 +29,39 @@ export type ConnectionLoss =
   | { readonly why: 'ahead'; readonly server: string; readonly seen: string; readonly last: string }
   | { readonly why: 'rejected'; readonly server: string; readonly error: string }
   | { readonly why: 'closed'; readonly server: string; readonly code: string };
+
+export const DISCONNECT_REASONS: Readonly<Record<LossReason | 'session-expired' | 'session-timeout', string>> = {
+  refused: 'the connection was refused',
+  eof: 'the server closed the connection',
+  reset: 'the connection was reset',
+  'unknown-host': "the server's host name doesn't resolve",
+  'connect-timeout': 'the connection attempt timed out',
+  'read-timeout': describeSilence('it', 'the server'),
+  'reply-too-long': "a reply was longer than the client's own jute.maxbuffer",
+  'unexpected-reply': "it received a reply it didn't ask for",
+  'xid-out-of-order': 'a reply arrived out of order',
+  'read-write-found': 'it found a read-write server',
+  moved: 'it was moved to another server',
+  disconnected: 'it was told to disconnect',
+  'session-expired': 'its session has expired',
+  'session-timeout': "it couldn't reach a server within the session timeout",
+};
+
+/** Says only what the client itself can tell. A server that it hasn't heard from may be perfectly healthy. */
+export function describeSymptom(
+  why: keyof typeof DISCONNECT_REASONS,
+  server: string | null,
+  reply?: LongReply,
+): string {
+  if (server !== null && why === 'eof') return `${server} closed the connection`;
+  if (server !== null && why === 'read-timeout') return describeSilence('it', server);
+  if (reply === undefined) return DISCONNECT_REASONS[why];
+  return `a reply of ${formatCount(reply.bytes)} bytes exceeded the client's own jute.maxbuffer (${formatCount(reply.limit)}), which you can raise under "clients"`;
+}
+
+export function describeSilence(clients: string, servers: string): string {
+  return `${clients} heard nothing from ${servers}`;
+}
 
 /** The reasons of `closeConnection`. Any other reason describes bytes that the server couldn't read. */
 const SERVER_CLOSE_TEXT: Readonly<Record<string, (server: string) => string>> = {
@@ -139,7 +173,7 @@ interface HangUpGroup {
 export function describeHangUp(cause: HangUpCause, { servers, serverCount, clientCount }: HangUpGroup): string {
   const [is, it, them] = clientCount === 1 ? ['is', 'it', 'it'] : ['are', 'they', 'them'];
   const opening = `${is} disconnected because`;
-  if (cause === 'silent') return `${opening} ${it} heard nothing from ${servers}`;
+  if (cause === 'silent') return `${opening} ${describeSilence(it, servers)}`;
   if (cause === 'partitioned') return `${opening} a partition separates ${them} from ${servers}`;
 
   const deeds = { ...SERVER_FAULTS, ...DROPS };

@@ -12,7 +12,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
+import { DISCONNECT_REASONS } from '../../text/connection-loss.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';

@@ -16,7 +16,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { specOfServer } from '../../ensemble/server-program.ts';
 import type { World } from '../../kernel/world.ts';
-import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
+import { DISCONNECT_REASONS } from '../../text/connection-loss.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
 import { formatOperation } from '../../zookeeper/client/zkcli-print.ts';

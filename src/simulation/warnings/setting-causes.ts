@@ -2,7 +2,7 @@
 
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { World } from '../../kernel/world.ts';
-import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
+import { DISCONNECT_REASONS } from '../../text/connection-loss.ts';
 
 interface SettingCause {
   readonly setting: string;

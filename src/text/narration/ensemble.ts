@@ -16,6 +16,7 @@ import type { MessageMatch } from '../../kernel/network-state.ts';
 import { assumedReleaseSuffix } from '../../mutations/releases.ts';
 import { NO_SESSION, type ClientPacket, type ServerPacket } from '../../zookeeper/server/protocol.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
+import { DISCONNECT_REASONS } from '../connection-loss.ts';
 import { timeoutText, timeSpanText } from '../time.ts';
 import { describeHandshake, describeSaslRequest } from './authentication.ts';
 import { describeExit } from './exits.ts';
@@ -186,7 +187,7 @@ function describeServerPacket(packet: ServerPacket): string {
 
 const CONNECTION_LOSS_TEXT = {
   refused: "can't connect (connection refused)",
-  eof: 'is disconnected because the server closed the connection',
+  eof: `is disconnected because ${DISCONNECT_REASONS.eof}`,
   reset: 'is disconnected because the connection was reset',
 } as const;
 

@@ -4,6 +4,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { describeSilence } from '../connection-loss.ts';
 import { timeoutText } from '../time.ts';
 import { lastingText } from './ensemble.ts';
 import { describeSync } from './zab.ts';
@@ -125,7 +126,7 @@ function pluralText(note: EventNote, names: NameLookup): string | null {
         ? `connect with new sessions (timeout ${timeoutText(note.timeoutMs)})`
         : 'reconnect and resume their sessions';
     case 'client-state':
-      if (note.why === 'read-timeout') return 'are disconnected because they heard nothing from their servers';
+      if (note.why === 'read-timeout') return `are disconnected because ${describeSilence('they', 'their servers')}`;
       return note.why === 'eof' && note.server !== null
         ? `are disconnected because ${names.node(note.server)} closed their connections`
         : null;

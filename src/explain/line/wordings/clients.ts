@@ -5,8 +5,12 @@
 
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import { ANY_PATH } from '../../../scenario/condition.ts';
-import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';
-import { describeDisconnect, DISCONNECT_REASONS } from '../../../text/narration/client.ts';
+import {
+  describeConnectionLoss,
+  describeSymptom,
+  DISCONNECT_REASONS,
+  type ConnectionLoss,
+} from '../../../text/connection-loss.ts';
 import { shortTimeText, timeoutText, timeSpanText } from '../../../text/time.ts';
 import type { LongReply } from '../../../zookeeper/client/note.ts';
 import { joined, type Context } from './wording.ts';
@@ -142,7 +146,7 @@ export const CLIENT_WORDINGS = {
   'connection-lost': (
     f: Connection & { event: number; why: keyof typeof DISCONNECT_REASONS; reply?: LongReply },
     { because }: Context,
-  ) => `${f.client} lost its connection to ${f.server} because ${because ?? describeDisconnect(f.why, f.reply)}`,
+  ) => `${f.client} lost its connection to ${f.server} because ${because ?? describeSymptom(f.why, null, f.reply)}`,
   loss: (f: Connection & { loss: ConnectionLoss }, { because }: Context) =>
     describeConnectionLoss(f.loss, 'past') + joined(': ', because),
   'timed-out': (f: Connection, { because }: Context) => because && `${f.server} didn't answer in time: ${because}`,
