@@ -42,8 +42,19 @@ export interface CaughtNote extends AboutPacket, Catch {
   readonly cargo: Item;
 }
 
+/** The oldest packet on a connection, in either direction, that nobody has read. A timeout that closes one notes it. */
+export interface OverdueNote extends AboutPacket {
+  readonly type: 'packet-overdue';
+  /** The event that sent it. */
+  readonly sent: number;
+  readonly afterUs: number;
+  /** It's `caught` while a message rule holds it. */
+  readonly state: 'caught' | 'underway' | 'arrived';
+}
+
 export type NetworkNote =
   | CaughtNote
+  | OverdueNote
   /**
    * Noted by the event that sends the packet. Retransmissions aren't events, so `retriesAt` lists their virtual times
    * in advance. Under Linux's TCP, later packets can still move them. It's empty unless `why` is 'loss'. `arrives`
@@ -62,21 +73,11 @@ export type NetworkNote =
    * delayed it.
    */
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })
-  /**
-   * Noted by a timeout that closes a connection: the oldest packet, in either direction, that nobody had read. `sent`
-   * is the event that sent it, and `isCaught` is set if a message rule holds it.
-   */
-  | (AboutPacket & {
-      readonly type: 'packet-overdue';
-      readonly sent: number;
-      readonly afterUs: number;
-      readonly isCaught: boolean;
-    })
   /** Noted by the event that reads the reset. `other` is the node at the far end. */
   | { readonly type: 'connection-reset'; readonly other: number; readonly port: string; readonly why: ResetReason };
 
 /** Stands for the end of a stream, which a cut can hold up like any packet. */
-export const FIN = { type: 'FIN' } as const;
+const FIN = { type: 'FIN' } as const;
 
 export function aboutPacket(link: Readonly<LinkPart>, side: Side, { type, zxid = -1 }: Item): AboutPacket {
   return {
@@ -94,22 +95,28 @@ export function noteNetwork({ record }: World, note: NetworkNote): void {
 
 /** No event causes a timeout, so this note is the only link to what held the connection up. */
 export function noteOverdue(world: World, link: Readonly<LinkPart>): void {
+  const overdue = findOverdue(world, link);
+  if (overdue !== null) noteNetwork(world, overdue);
+}
+
+export function findOverdue(world: World, link: Readonly<LinkPart>): OverdueNote | null {
   const due = ([0, 1] as const).flatMap((side) => {
     const { queue, end } = link.flows[side];
-    const entry = queue.items[queue.head] ?? (end?.held === true ? { ...end, packet: FIN } : undefined);
+    const entry = queue.items[queue.head] ?? (end?.how === 'eof' ? { ...end, packet: FIN } : undefined);
     return entry === undefined ? [] : { side, entry };
   });
   const [oldest] = due.sort((a, b) => a.entry.cause - b.entry.cause);
-  if (oldest === undefined) return;
+  if (oldest === undefined) return null;
 
-  const { packet, cause: sent, sentAt = world.now, held } = oldest.entry;
-  noteNetwork(world, {
+  const { packet, cause: sent, sentAt = world.now, at, held } = oldest.entry;
+  const progress = at <= world.now ? 'arrived' : 'underway';
+  return {
     type: 'packet-overdue',
     ...aboutPacket(link, oldest.side, packet),
     sent,
     afterUs: world.now - sentAt,
-    isCaught: held === 'rule',
-  });
+    state: held === 'rule' ? 'caught' : progress,
+  };
 }
 
 /**

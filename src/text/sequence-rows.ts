@@ -126,7 +126,6 @@ export const FAULT_REASONS: readonly (readonly [
   describe: (node: string) => string,
 ])[] = [
   ['paused', false, (node) => `${node} was paused`],
-  ['held', true, () => 'held'],
   ['link', true, () => 'slow link'],
   ['lossy', true, () => 'lossy link'],
   ['network', true, () => 'degraded network'],

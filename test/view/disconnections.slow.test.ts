@@ -76,13 +76,10 @@ test("a pause after the server has hung up isn't blamed", () => {
 });
 
 test("a branch remembers the evidence from before its start, and none of its parent's future", () => {
-  const { connections } = play('pause: alice, wait: 8s, resume: alice').eventLog;
-  const [alice] = connections.clients.keys();
-  const pause = connections.changes.find(
-    (change) => change.kind === 'client' && change.connection.pause !== null,
-  )!.event;
+  const { connections } = play('kill: leader').eventLog;
+  const [link, { event }] = [...connections.closed].at(-1)!;
 
-  expect(connectionHistoryUpTo(connections, pause).clients.get(alice!)!.pause).toBe(pause);
-  expect(connectionHistoryUpTo(connections, pause - 1).clients.get(alice!)!.pause).toBeNull();
+  expect(connectionHistoryUpTo(connections, event).closed.has(link)).toBe(true);
+  expect(connectionHistoryUpTo(connections, event - 1).closed.has(link)).toBe(false);
   expect(connectionHistoryUpTo(connections, Infinity)).toEqual(connections);
 });

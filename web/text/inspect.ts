@@ -31,7 +31,7 @@ export const EVENT_ORIGIN_TEXT: Readonly<Record<ChainOrigin, string>> = {
   client: 'A real client caused this event.',
   connection: 'A broken connection caused this event.',
   timer: 'A routine timer caused this event.',
-  timeout: "An expected message didn't arrive in time, and no injected fault explains that.",
+  timeout: "An expected message didn't arrive in time.",
   earlier: 'The cause is much earlier in the run.',
 };
 

@@ -41,7 +41,7 @@ function explainLongPause(scene: Scene, session: string, leader: number): Cause 
 
   const pausedUs = now - pause.at;
   if (pausedUs <= owner.timeoutMs * 1000) return null;
-  const blames = proveBlocked(scene, { listener: leader, peer: leader, since: pause.event, until: pause.event + 1 });
+  const blames = proveBlocked(scene, { listener: leader, peer: leader, sinceUs: pause.at, untilUs: now });
   return causeOf('unrelayed', { leader: scene.names.node(leader), pausedUs }, { blames });
 }
 
@@ -130,7 +130,7 @@ function explainUnrelayed(scene: Scene, session: string, leader: number): Cause 
   if (heard !== null && heard.event > sent.event) return null;
 
   // Only a fault that stood in the way of the latest heartbeat is blamed. The replays name any other that was needed.
-  const blames = proveBlocked(scene, { listener: leader, peer: server, since: sent.event, until: sent.event + 1 });
+  const blames = proveBlocked(scene, { listener: leader, peer: server, sinceUs: sent.at, untilUs: sent.at });
   const [action] = blames.flatMap((event) => faultActionAt(evidence.faultSnapshots, event) ?? []);
   const wasPaused = action?.type === 'pause' && action.node === leader;
   const wasCut = action?.type === 'cut' || action?.type === 'partition';

@@ -97,13 +97,15 @@ export function rewindScene(scene: Scene, event: number): Scene | null {
 
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] =>
     list.slice(0, countUpToEvent(list, event));
-  const { entries, hearings, faultSnapshots, disconnects, details } = scene.evidence;
+  const { entries, hearings, faultSnapshots, disconnects, details, catches, timeouts } = scene.evidence;
   const evidence = {
     entries: cut(entries),
     hearings: cut(hearings),
     faultSnapshots: cut(faultSnapshots),
     disconnects: cut(disconnects),
     details: cut(details),
+    catches: cut(catches),
+    timeouts: cut(timeouts),
   };
 
   const commits = commitRecordUpTo(scene.commits, event);

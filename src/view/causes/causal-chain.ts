@@ -6,16 +6,26 @@
 
 import type { EventNote } from '../../actions/note.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
-import { kindOf } from '../../base/step.ts';
+import { kindOf, type ThreadId } from '../../base/step.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
 import { markImpossibleOnTcp } from '../../text/narration/ensemble.ts';
 import { isNarrated, describeNote } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { causalStep, faultStepsWithCatches, type CausalStep, type CauseEvidence } from './evidence.ts';
+import {
+  causalStep,
+  faultStepsWithCatches,
+  type CausalStep,
+  type CauseEvidence,
+  type RecordedRun,
+} from './evidence.ts';
 import { proveTimeout } from './proofs.ts';
 import { expiryInEvent, explainExpiry } from './session-expiry.ts';
-import type { RunHistory } from './timeouts.ts';
+
+export interface RunHistory extends RecordedRun {
+  /** Returns an event with all of its notes. */
+  readonly eventAt: (id: number) => TraceEvent | undefined;
+}
 
 /**
  * What started a chain of causes. person: a user's action in the web UI. client: a real client, outside the simulation.
@@ -57,7 +67,7 @@ export function walkCauses(
       return { events, reasons: explainExpiry(ensemble, expiry, evidence, names).steps, origin: 'timeout' };
     }
 
-    const faults = proveTimeout(history, event);
+    const faults = proveTimeout(evidence, event.id);
     if (faults !== null && faults.length > 0) {
       return { events, reasons: faultStepsWithCatches(evidence, faults, event.id, names), origin: 'timeout' };
     }
@@ -68,6 +78,11 @@ export function walkCauses(
     event = history.eventAt(cause);
   }
   return { events, reasons: [], origin: 'earlier' };
+}
+
+/** Whether the thread's timer only ends a batch of the work that it was given. */
+export function isBatching(thread: ThreadId): boolean {
+  return BATCHING_THREADS.includes(threadNameOf(kindOf(thread)));
 }
 
 /** Returns the event that caused this one; 0 for none. */
@@ -82,7 +97,7 @@ function directCause(
   // Whether the timer was set by the thread's previous event (for an election, a retry, or a batch), which then counts
   // as its cause.
   const isFollowUp =
-    BATCHING_THREADS.includes(threadNameOf(kindOf(thread))) ||
+    isBatching(thread) ||
     effect?.type === 'connect' ||
     notes.some(({ type }) => type === 'elected' || type === 'notification-timeout');
   return input?.type !== 'timeout' || isFollowUp ? cause : 0;

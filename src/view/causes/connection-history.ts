@@ -39,10 +39,6 @@ export interface ClientConnection {
   readonly link: number;
   /** Error of the last reply. */
   readonly lastError: ErrorCode;
-  /** The event that paused the client, unless it has sent something since. */
-  readonly pause: number | null;
-  /** When it last resumed, in microseconds. */
-  readonly resumedAt?: number;
   /** The server of the latest attempt that has timed out since the client was last connected. */
   readonly timedOutOn: number | null;
 }
@@ -126,9 +122,6 @@ function advanceConnection(before: ClientConnection | undefined, record: EventRe
 
   // A client's reader sees the link close, and its sender reports that in a later event.
   if (connection !== undefined && closedLink(record) !== -1) connection = { ...connection, link: closedLink(record) };
-  if (connection !== undefined && connection.pause !== null && record.effect?.type === 'send') {
-    connection = { ...connection, pause: null };
-  }
 
   for (const note of notesOf(record)) {
     if (note.type === 'client-dials') {
@@ -139,21 +132,18 @@ function advanceConnection(before: ClientConnection | undefined, record: EventRe
         session,
         link: -1,
         lastError: 'OK',
-        pause: null,
         timedOutOn,
       };
     } else if (connection !== undefined) {
-      connection = applyClientNote(connection, note, record);
+      connection = applyClientNote(connection, note);
     }
   }
 
   return connection;
 }
 
-function applyClientNote(connection: ClientConnection, note: EventNote, { id, at }: EventRecord): ClientConnection {
+function applyClientNote(connection: ClientConnection, note: EventNote): ClientConnection {
   if (note.type === 'client-session') return { ...connection, session: note.session, timedOutOn: null };
-  if (note.type === 'node-paused') return { ...connection, pause: id };
-  if (note.type === 'node-resumed') return { ...connection, resumedAt: at };
 
   const isTimeout = note.type === 'client-attempt-failed' && note.why === 'connect-timeout';
   if (isTimeout) return { ...connection, timedOutOn: note.server };

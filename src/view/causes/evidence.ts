@@ -3,12 +3,15 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import type { Trace } from '../../ensemble/trace.ts';
+import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { LinkChange } from '../../text/narration/cut-links.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { findRuleOnset, recordFaultSnapshot, type FaultSnapshot } from '../record/fault-spans.ts';
 import { recordSessionContacts, type SessionContact } from '../record/session-contacts.ts';
+import { recordTimeout, type Timeout } from './timeouts.ts';
 
 export interface CausalStep {
   readonly event: number;
@@ -29,6 +32,12 @@ export interface EvidenceEntry {
   readonly notes: readonly EventNote[];
 }
 
+export interface Catch {
+  readonly event: number;
+  readonly at: number;
+  readonly note: CaughtNote;
+}
+
 /** An `EventLog` has these fields too. Every list is in event order. */
 export interface CauseEvidence {
   readonly entries: EvidenceEntry[];
@@ -37,15 +46,24 @@ export interface CauseEvidence {
   readonly faultSnapshots: FaultSnapshot[];
   /** The events after which a client was without a connection. */
   readonly disconnects: { readonly event: number; readonly node: number }[];
-  /** The notes that link timeouts and elections to their causes, whether or not they're narrated. */
+  /** The notes about elections, lost roles, and failed disks, whether or not they're narrated. */
   readonly details: EvidenceEntry[];
+  /** The packets that faults have held, delayed, or dropped. */
+  readonly catches: Catch[];
+  readonly timeouts: Timeout[];
+}
+
+/** A run's past. */
+export interface RecordedRun {
+  readonly trace: Trace;
+  readonly evidence: CauseEvidence;
+  /** The state just before the event that's being explained, or a later one. */
+  readonly ensemble: Ensemble;
 }
 
 const DETAIL_NOTES: ReadonlySet<EventNote['type']> = new Set([
   'left-role',
   'handler-closed',
-  'connection-reset',
-  'packet-overdue',
   'disk-failed',
   'vote-adopted',
   'elected',
@@ -53,7 +71,7 @@ const DETAIL_NOTES: ReadonlySet<EventNote['type']> = new Set([
 ]);
 
 export function makeCauseEvidence(): CauseEvidence {
-  return { entries: [], hearings: [], faultSnapshots: [], disconnects: [], details: [] };
+  return { entries: [], hearings: [], faultSnapshots: [], disconnects: [], details: [], catches: [], timeouts: [] };
 }
 
 /** Records the latest event, for callers that don't keep an `EventLog`. */
@@ -65,10 +83,8 @@ export function recordCauseEvidence(evidence: CauseEvidence, ensemble: Ensemble)
 }
 
 /** Records who could reach whom in the latest event. */
-export function recordConnectivity(
-  { hearings, faultSnapshots, disconnects, details }: Omit<CauseEvidence, 'entries'>,
-  ensemble: Ensemble,
-): void {
+export function recordConnectivity(evidence: CauseEvidence, ensemble: Ensemble): void {
+  const { hearings, faultSnapshots, disconnects, details, catches } = evidence;
   const { record } = ensemble.world;
   recordSessionContacts(hearings, ensemble);
   recordFaultSnapshot(faultSnapshots, ensemble);
@@ -77,34 +93,26 @@ export function recordConnectivity(
   if (notesOf(record).some(isDetail)) {
     details.push({ event: record.id, at: record.at, node: record.node, notes: notesOf(record).filter(isDetail) });
   }
+
+  for (const note of notesOf(record)) {
+    if (note.type === 'packet-caught' && note.action !== 'duplicate')
+      catches.push({ event: record.id, at: record.at, note });
+  }
+
+  recordTimeout(evidence, ensemble);
 }
 
 function isDetail({ type }: EventNote): boolean {
   return DETAIL_NOTES.has(type);
 }
 
-export function detailsAt({ details }: CauseEvidence, event: number): readonly EventNote[] {
-  const entry = details[countUpToEvent(details, event) - 1];
-  return entry?.event === event ? entry.notes : [];
+export function timeoutAt({ timeouts }: CauseEvidence, event: number): Timeout | undefined {
+  const timeout = timeouts[countUpToEvent(timeouts, event) - 1];
+  return timeout?.event === event ? timeout : undefined;
 }
 
 function isDisconnect(note: EventNote): boolean {
   return note.type === 'client-attempt-failed' || (note.type === 'client-state' && note.state === 'CONNECTING');
-}
-
-/** Returns the last note of this type that a node made before an event. */
-export function lastNoteAt<T extends EventNote['type']>(
-  { entries }: CauseEvidence,
-  node: number,
-  before: number,
-  type: T,
-): Extract<EventNote, { readonly type: T }> | undefined {
-  const isIt = (note: EventNote): note is Extract<EventNote, { readonly type: T }> => note.type === type;
-  for (let i = countUpToEvent(entries, before - 1) - 1; i >= 0; i--) {
-    const note = entries[i]?.node === node ? entries[i]?.notes.find(isIt) : undefined;
-    if (note !== undefined) return note;
-  }
-  return undefined;
 }
 
 /** A restart's own note already says that its process ends and starts. */

@@ -2,7 +2,6 @@
 
 import type { Action } from '../../actions/action.ts';
 import type { ClientName } from '../../actions/fields.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';
@@ -13,9 +12,17 @@ import { describeFault, type ConnectionLoss } from '../../text/connection-loss.t
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { faultActionAt, lastingOnsetsAt } from '../record/fault-spans.ts';
 import type { ConnectionHistory, Departure, ServerClose } from './connection-history.ts';
-import type { Silence } from './obstacles.ts';
-import { faultsOn, proveActions, proveBlocked, proveCause, proveRule, type Proof } from './proofs.ts';
-import { findUnanswered, type RecordedRun } from './timeouts.ts';
+import { timeoutAt, type RecordedRun } from './evidence.ts';
+import {
+  cutsAmong,
+  faultsOn,
+  proveActions,
+  proveBlocked,
+  proveCause,
+  proveRule,
+  proveTimeout,
+  type Proof,
+} from './proofs.ts';
 
 export interface LostConnection {
   /** Endpoint of the client: its node, its application, or the node that stands for all real clients. */
@@ -44,11 +51,8 @@ export interface ExplainedLoss {
   readonly departure?: Departure;
 }
 
-/** Size of a setWatches request without its paths. */
-const SET_WATCHES_BYTES = 28;
-
-/** A thread's few steps take less than this. */
-const AT_ONCE_US = 1000;
+/** Sizes of setWatches and setWatches2 without their paths. */
+const SET_WATCHES_BYTES = [28, 36];
 
 const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss', 'restart'];
 
@@ -65,33 +69,16 @@ export function explainClientLoss(
   const own = history.clients.get(client);
   if (own === undefined) return null;
 
-  const { record, now } = run.ensemble.world;
-  const notes = notesOf(record);
   const loss = { ...own, client, connection: null, isCutOff: isClientCutOff(run.ensemble, client), watchesToRestore };
-  if (!notes.some(isClientTimeout)) return explainLostConnection(run, loss, history);
+  const timeout = timeoutAt(run.evidence, run.ensemble.world.events);
+  if (timeout === undefined) return explainLostConnection(run, loss, history);
 
-  // A client that gives up as soon as it resumes has had no chance to send anything.
-  if (own.pause !== null && now - (own.resumedAt ?? -Infinity) <= AT_ONCE_US) {
-    // The server may already have been silent when the pause began.
-    const silence = { listener: client, peer: own.server, since: own.pause, until: record.id };
-    const faults = proveBlocked(run, silence).slice(0, 1);
-    const earlier = faults[0] === own.pause ? null : explainSilence(run, loss, silence);
-    return (
-      earlier ??
-      blame(
-        { why: 'client-paused' },
-        faults.filter((fault) => fault === own.pause),
-      )
-    );
-  }
-
-  const silence = findUnanswered(run, { ...record, notes }, own.server);
-  return silence && explainSilence(run, loss, silence);
-}
-
-function isClientTimeout(note: EventNote): boolean {
-  const isLoss = note.type === 'client-state' || note.type === 'client-attempt-failed';
-  return isLoss && (note.why === 'read-timeout' || note.why === 'connect-timeout');
+  // What goes on behind the server has an account of its own.
+  const isDirect = timeout.holders.every(({ nodes }) => nodes.every((node) => node === client || node === own.server));
+  const faults = isDirect ? (proveTimeout(run.evidence, timeout.event) ?? []) : [];
+  const fault = lastAction(run, faults);
+  const isOwnPause = fault?.type === 'pause' && fault.node === client;
+  return isOwnPause ? blame({ why: 'client-paused' }, faults) : explainSilence(run, loss, faults);
 }
 
 /** Returns null if there is no evidence for any cause. */
@@ -134,9 +121,8 @@ function lastAction({ evidence }: RecordedRun, faults: Proof): Action | null {
 }
 
 /** Returns null unless a cut or a server's fault that still lasts has let nothing through. */
-function explainSilence(run: RecordedRun, loss: LostConnection, silence: Silence): ExplainedLoss | null {
+function explainSilence(run: RecordedRun, loss: LostConnection, faults: Proof): ExplainedLoss | null {
   const { events } = run.ensemble.world;
-  const faults = proveBlocked(run, silence);
   const fault = lastAction(run, faults);
   if (fault === null || fault.type === 'app-process' || ('node' in fault && fault.node !== loss.server)) return null;
   if (!lastingOnsetsAt(run.evidence.faultSnapshots, events).includes(faults.at(-1) ?? -1)) return null;
@@ -144,6 +130,7 @@ function explainSilence(run: RecordedRun, loss: LostConnection, silence: Silence
   const server = makeNameLookup(run.ensemble).node(loss.server);
   if (fault.type === 'pause') return blame({ why: 'paused', server }, faults);
   if (ENDS_PROCESS.includes(fault.type)) return blame({ why: 'crashed', server, verb: fault.type }, faults);
+  if (!cutsAmong(run, [loss.client, loss.server]).some((cut) => faults.includes(cut))) return null;
   return blame(loss.isCutOff ? { why: 'cut-off' } : { why: 'partitioned', server }, faults);
 }
 
@@ -205,12 +192,13 @@ function explainRealClient(run: RecordedRun, loss: LostConnection): ExplainedLos
   if (loss.connection === null || outside === null) return null;
 
   const names = makeNameLookup(run.ensemble);
-  const silence = explainSilence(run, loss, {
+  const blocker = proveBlocked(run, {
     listener: loss.client,
     peer: loss.server,
-    since: world.events,
-    until: world.events + 1,
+    sinceUs: world.now,
+    untilUs: world.now,
   });
+  const silence = explainSilence(run, loss, blocker);
   if (silence !== null || loss.isCutOff) return silence ?? blame({ why: 'cut-off' });
 
   // A partition between the programs of `zablab/node` cuts single connections.
@@ -272,10 +260,8 @@ function explainRefusal(server: string, loss: LostConnection, { why, notes }: Se
   if (bytes === undefined || limit === undefined) return { why: 'closed', server, code: why };
 
   const watches = loss.watchesToRestore();
-  const expected = watches.reduce((sum, path) => sum + 4 + bytesLength(bytesOfUtf8(path)), SET_WATCHES_BYTES);
-
-  // Libraries differ slightly in which watches they restore.
-  return { why: 'too-long', bytes, limit, watches: Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0 };
+  const pathBytes = watches.reduce((sum, path) => sum + 4 + bytesLength(bytesOfUtf8(path)), 0);
+  return { why: 'too-long', bytes, limit, watches: SET_WATCHES_BYTES.includes(bytes - pathBytes) ? watches.length : 0 };
 }
 
 function namesAffectedClient(name: ClientName, { client, session, connection }: LostConnection): boolean {

@@ -9,9 +9,8 @@ import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { faultActionAt, findRuleOnset, type FaultSnapshot } from '../record/fault-spans.ts';
-import { detailsAt } from './evidence.ts';
-import { blockingFaults, type Silence } from './obstacles.ts';
-import { explainTimeout, type NotedEvent, type RecordedRun } from './timeouts.ts';
+import { timeoutAt, type CauseEvidence, type RecordedRun } from './evidence.ts';
+import { findObstacle, type Obstacle, type Silence } from './obstacles.ts';
 
 declare const proven: unique symbol;
 
@@ -30,7 +29,7 @@ export function proveCause(run: RecordedRun, effect: number): Proof {
   for (let row = traceRowAt(run.trace, effect); row !== null; row = traceRowAt(run.trace, row.cause)) {
     if (faultActionAt(run.evidence.faultSnapshots, row.id) !== null) return toProof([row.id]);
 
-    const proof = proveTimeout(run, { ...row, notes: detailsAt(run.evidence, row.id) });
+    const proof = proveTimeout(run.evidence, row.id);
     if (proof !== null) return proof;
 
     // What a thread did before a timer fired isn't why it fired.
@@ -41,9 +40,9 @@ export function proveCause(run: RecordedRun, effect: number): Proof {
 }
 
 /** Returns null unless the event is a timeout. */
-export function proveTimeout(run: RecordedRun, event: NotedEvent): Proof | null {
-  const faults = explainTimeout(run, event);
-  return faults && toProof(faults);
+export function proveTimeout(evidence: CauseEvidence, event: number): Proof | null {
+  const timeout = timeoutAt(evidence, event);
+  return timeout === undefined ? null : toProof(timeout.holders.map((holder) => holder.event));
 }
 
 /** The fault that made a server's disk fail in its latest role. A server only finds a flag, so no chain leads there. */
@@ -58,9 +57,19 @@ export function proveDiskFailure(run: RecordedRun, node: number): Proof {
   return proveActions(run, 0, isCause).slice(-1);
 }
 
-/** The faults that let nothing through, from the sending of a packet that's still due. */
+/** The fault that let nothing through while a packet was due. */
 export function proveBlocked({ evidence }: Recorded, silence: Silence): Proof {
-  return toProof(blockingFaults(evidence.faultSnapshots, [silence], ({ severity }) => severity === 'total'));
+  const blocker = findObstacle(evidence.faultSnapshots, silence, ({ severity }) => severity === 'total');
+  return toProof(blocker === undefined ? [] : [blocker.event]);
+}
+
+/** The fault of this kind that slowed or stopped a message, or its receiver, for most of its wait. */
+export function proveDelay({ evidence }: Recorded, silence: Silence, kind: FaultKind): Proof {
+  // A message that has left doesn't depend on its sender.
+  const isSuspect = (each: Obstacle): boolean =>
+    each.kind === kind && (each.nodes.length !== 1 || each.nodes[0] === silence.listener);
+  const obstacle = findObstacle(evidence.faultSnapshots, silence, isSuspect);
+  return toProof(obstacle === undefined ? [] : [obstacle.event]);
 }
 
 /** The fault that added the message rule that a packet's note names. */

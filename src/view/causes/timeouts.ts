@@ -1,39 +1,35 @@
-/** Explains a timeout. No event causes one, so its cause is the fault that blocked the message that it waited for. */
+/** No event causes a timeout, so each one is recorded with the faults that held up what it waited for. */
 
-import type { EventNote } from '../../actions/note.ts';
-import type { TraceEvent } from '../../actions/trace-event.ts';
-import { kindOf } from '../../base/step.ts';
+import { notesOf, type EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { traceRowAt, type Trace } from '../../ensemble/trace.ts';
-import { clientView, findServer } from '../../ensemble/views.ts';
-import { FIN } from '../../kernel/network-note.ts';
+import { findServer } from '../../ensemble/views.ts';
+import { clockOf } from '../../kernel/node-index.ts';
+import { connectTimeoutMs, readTimeoutMs } from '../../zookeeper/client/client-cnxn.ts';
 import type { HandlerCloseReason, LeaveReason } from '../../zookeeper/zab/note.ts';
 import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
-import { RECV_WORKER } from '../../zookeeper/zab/thread-kinds.ts';
 import { configsKnownToServer } from '../facts/membership.ts';
-import { lastNoteAt, type CauseEvidence } from './evidence.ts';
-import { blockingFaults, findLastRule, type Silence } from './obstacles.ts';
+import type { CauseEvidence } from './evidence.ts';
+import { findSessionRoute } from './session-route.ts';
+import { findSessionTimeout } from './session-timeout.ts';
+import { findBlocker, findSlowdown, type Holder, type Wait } from './waits.ts';
 
-/** A run's past. */
-export interface RecordedRun {
-  readonly trace: Trace;
-  readonly evidence: CauseEvidence;
-  /** The state just before the event that's being explained, or a later one. */
+export interface Timeout {
+  readonly event: number;
+  readonly at: number;
+  readonly node: number;
+  /** The node that it waited for; -1 for a quorum or a session. */
+  readonly peer: number;
+  /** Empty if no fault held anything up. */
+  readonly holders: readonly Holder[];
+}
+
+interface Moment {
   readonly ensemble: Ensemble;
+  readonly evidence: CauseEvidence;
 }
 
-export interface RunHistory extends RecordedRun {
-  /** Returns an event with all of its notes. */
-  readonly eventAt: (id: number) => TraceEvent | undefined;
-}
-
-export type NotedEvent = Pick<TraceEvent, 'id' | 'node' | 'notes'>;
-
-/**
- * A client pings halfway through its read timeout. A packet from the last third of it, which is this share of the
- * session timeout, was sent to a server that had already fallen silent.
- */
-const LATE_SHARE = 2 / 9;
+type Verdict = Pick<Timeout, 'peer' | 'holders'>;
 
 /** Whom a server waited for before it left its role; null if it didn't leave because of a timeout. */
 const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
@@ -88,154 +84,186 @@ export function isLeaveTimeout(why: LeaveReason): boolean {
   return AWAITED[why] !== null && why !== 'no-connection';
 }
 
-/**
- * If this event is a timeout, returns the events of the faults that caused it (empty if none fits). Otherwise returns
- * null.
- */
-export function explainTimeout(history: RecordedRun, event: NotedEvent): number[] | null {
-  for (const note of event.notes) {
-    const faults = faultsBehind(history, event, note);
-    if (faults !== null) return faults;
+/** Records the latest event, if it's a timeout. */
+export function recordTimeout(evidence: CauseEvidence, ensemble: Ensemble): void {
+  const { record } = ensemble.world;
+  for (const note of notesOf(record)) {
+    const verdict = judgeTimeout({ ensemble, evidence }, note);
+    if (verdict === null) continue;
+
+    evidence.timeouts.push({ event: record.id, at: record.at, node: record.node, ...verdict });
+    return;
   }
-  return null;
 }
 
-function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote): number[] | null {
-  const leg = (listener: number, peer: number | undefined): Silence[] =>
-    peer === undefined || peer === listener ? [] : [silenceBefore(history, event.id, listener, peer)];
-  const { faultSnapshots } = history.evidence;
-  const from = (peer: number | undefined): number[] => blockingFaults(faultSnapshots, leg(event.node, peer));
-  const nodeOf = (sid: number | undefined): number | undefined =>
-    history.ensemble.servers.findLast((each) => each.sid === sid)?.node;
-  const leaderOf = (node: number): number | undefined =>
-    nodeOf(lastNoteAt(history.evidence, node, event.id, 'elected')?.leader);
+/** Returns null unless the note is about a timeout. */
+function judgeTimeout(moment: Moment, note: EventNote): Verdict | null {
+  const { ensemble } = moment;
+  const { node } = ensemble.world.record;
+  const judge = (peer: number, limitMs: number, awaits: Wait['awaits']): Verdict => ({
+    peer,
+    holders: explainWait(moment, makeWait(ensemble, node, peer, limitMs, awaits)),
+  });
+
   switch (note.type) {
-    case 'left-role':
-      if (AWAITED[note.why] === 'quorum') {
-        return quorumBreakingFaults(history, event, note.why === 'no-quorum' ? note.operands : []);
-      }
-      return AWAITED[note.why] === null ? null : from(leaderOf(event.node));
-    case 'handler-closed':
-      if (AWAITED_FROM_LEARNER[note.why] === 'ack') {
-        return ackBlockingFaults(history, leg(event.node, nodeOf(note.sid)));
-      }
-      return AWAITED_FROM_LEARNER[note.why] === null ? null : from(nodeOf(note.sid));
+    case 'left-role': {
+      if (AWAITED[note.why] === null) return null;
+
+      const limitMs = note.limit?.ms ?? syncLimitMs(ensemble);
+      if (AWAITED[note.why] === 'leader') return judge(findLeader(ensemble, node), limitMs, 'packet');
+
+      const synced = note.why === 'no-quorum' ? note.operands : [];
+      const explainVoter = (peer: number) => (peer === node ? [] : judge(peer, limitMs, 'packet').holders);
+      return { peer: -1, holders: explainLostQuorum(ensemble, node, synced, explainVoter) };
+    }
+    case 'handler-closed': {
+      const awaits = AWAITED_FROM_LEARNER[note.why];
+      return awaits && judge(nodeOfSid(ensemble, note.sid), note.limit?.ms ?? syncLimitMs(ensemble), awaits);
+    }
     case 'connection-reset':
-      return note.why === 'timeout' ? from(note.other) : null;
+      return note.why === 'timeout' ? judge(note.other, syncLimitMs(ensemble), 'packet') : null;
     case 'client-state':
     case 'client-attempt-failed': {
-      if (note.server === null || (note.why !== 'read-timeout' && note.why !== 'connect-timeout')) return null;
+      const handle = ensemble.clients.find((client) => client.node === node);
+      const isTimeout = note.why === 'read-timeout' || note.why === 'connect-timeout';
+      if (handle === undefined || note.server === null || !isTimeout) return null;
 
-      const unanswered = findUnanswered(history, event, note.server);
-      const blocking = unanswered === null ? [] : blockingFaults(faultSnapshots, [unanswered]);
-      if (blocking.length > 0) return blocking;
-
-      // A dropped packet or a stalled thread leaves nothing on the link.
-      const partial = blockingFaults(
-        faultSnapshots,
-        leg(event.node, note.server),
-        (each) => each.severity === 'partial',
-      );
-      if (partial.length > 0) return partial;
-
-      // A follower can't answer a write or a new connection without its leader, nor a leader without its quorum.
-      const leader = leaderOf(note.server);
-      const faults = blockingFaults(faultSnapshots, leg(note.server, leader));
-      return faults.length > 0 || leader === undefined
-        ? faults
-        : quorumBreakingFaults(history, { id: event.id, node: leader }, []);
+      const limitOf = note.why === 'read-timeout' ? readTimeoutMs : connectTimeoutMs;
+      const limitMs = limitOf(peek(ensemble.world.parts, handle.client));
+      return { peer: note.server, holders: explainNoReply(moment, makeWait(ensemble, node, note.server, limitMs)) };
     }
+    case 'session-expired':
+      return { peer: -1, holders: explainNoHeartbeat(moment, note.session) };
     default:
       return null;
   }
 }
 
-/** Returns the way and the wait of the packet that a client timed out on; null if the network and its peer owed none. */
-export function findUnanswered({ ensemble, trace }: RecordedRun, event: NotedEvent, server: number): Silence | null {
-  const overdue = event.notes.find((note) => note.type === 'packet-overdue');
-  if (overdue !== undefined) {
-    const { sender, receiver, sent, packet, afterUs, isCaught } = overdue;
-    const isEarly = afterUs >= clientView(ensemble, event.node).timeoutMs * 1000 * LATE_SHARE;
+/** A limit runs on the listener's own clock. */
+function makeWait(
+  { world }: Ensemble,
+  listener: number,
+  peer: number,
+  limitMs: number,
+  awaits: Wait['awaits'] = 'packet',
+): Wait {
+  const percent = world.nodes[listener] === undefined ? 100 : (clockOf(world, listener)?.percent ?? 100);
+  return { listener, peer, sinceUs: world.now - (limitMs * 1000 * 100) / percent, untilUs: world.now, awaits };
+}
 
-    // A server that hangs up discards the packets that it was owed, however old they were.
-    const isWorthTelling = isEarly || packet === FIN.type || isAttempt(event);
-    return isWorthTelling && !isCaught ? { listener: receiver, peer: sender, since: sent, until: event.id } : null;
+function syncLimitMs({ spec: { zoo } }: Ensemble): number {
+  return zoo.syncLimit * zoo.tickTimeMs;
+}
+
+function nodeOfSid({ servers }: Ensemble, sid: number): number {
+  return servers.findLast((server) => server.sid === sid)?.node ?? -1;
+}
+
+/** Returns the node that a server follows, or its own if it leads; -1 while it's looking. */
+function findLeader(ensemble: Ensemble, node: number): number {
+  const server = findServer(ensemble, node);
+  if (server === undefined) return -1;
+
+  const { state, currentVote } = peek(ensemble.world.parts, server.refs.peer);
+  return state === 'LOOKING' ? -1 : nodeOfSid(ensemble, currentVote?.leader ?? -1);
+}
+
+/** Returns the fault that blocked the way between two nodes, or that had already made one give up on the other. */
+function explainBlockage({ ensemble, evidence }: Moment, wait: Wait): readonly Holder[] {
+  const ends = [wait.listener, wait.peer];
+  if (ends.includes(-1) || wait.listener === wait.peer) return [];
+
+  const blocker = findBlocker(ensemble.world, evidence, wait);
+  if (blocker !== undefined) return [blocker];
+
+  const isEarlier = ({ at, node, peer }: Timeout): boolean =>
+    at >= wait.sinceUs && ends.includes(node) && ends.includes(peer);
+  return evidence.timeouts.findLast(isEarlier)?.holders ?? [];
+}
+
+function explainSlowness({ ensemble, evidence }: Moment, wait: Wait): readonly Holder[] {
+  const slowdown = wait.peer === -1 ? undefined : findSlowdown(ensemble.world, evidence, wait);
+  return slowdown === undefined ? [] : [slowdown];
+}
+
+/** Returns the first answer that names a fault. */
+function findFirst(...questions: (() => readonly Holder[])[]): readonly Holder[] {
+  for (const ask of questions) {
+    const holders = ask();
+    if (holders.length > 0) return holders;
   }
-
-  // An attempt whose SYN is still unanswered has no connection to close, so it's interrupted.
-  const row = traceRowAt(trace, event.id);
-  if (row?.kind.endsWith('>interrupt') !== true) return null;
-  return { listener: server, peer: event.node, since: row.cause, until: event.id };
+  return [];
 }
 
-function isAttempt({ notes }: NotedEvent): boolean {
-  return notes.some(({ type }) => type === 'client-attempt-failed');
+function explainWait(moment: Moment, wait: Wait): readonly Holder[] {
+  return findFirst(
+    () => explainBlockage(moment, wait),
+    () => explainSlowness(moment, wait),
+  );
 }
 
-/**
- * Pings may still have arrived after the ack went missing, so without a fault since the last packet, it's the latest
- * message rule.
- */
-function ackBlockingFaults({ evidence: { faultSnapshots } }: RecordedRun, legs: readonly Silence[]): number[] {
-  const recent = blockingFaults(faultSnapshots, legs);
-  return recent.length > 0 ? recent : legs.flatMap((leg) => findLastRule(faultSnapshots, leg) ?? []);
+/** A follower can't answer a write or a new connection without its leader, nor a leader without its quorum. */
+function explainNoReply(moment: Moment, wait: Wait): readonly Holder[] {
+  const leader = findLeader(moment.ensemble, wait.peer);
+  const explainVoter = (peer: number) => explainWait(moment, { ...wait, listener: leader, peer });
+  return findFirst(
+    () => explainBlockage(moment, wait),
+    () => explainBlockage(moment, { ...wait, listener: wait.peer, peer: leader }),
+    () => (leader === -1 ? [] : explainLostQuorum(moment.ensemble, leader, [], explainVoter)),
+    () => explainSlowness(moment, wait),
+  );
+}
+
+/** Returns the faults that kept a session's last heartbeat from the leader, or else kept its client from its server. */
+function explainNoHeartbeat(moment: Moment, session: string): readonly Holder[] {
+  const { ensemble, evidence } = moment;
+  const { id: event, node: leader } = ensemble.world.record;
+  const { client, server, isRelayed } = findSessionRoute(ensemble, evidence, { event, node: leader, session });
+  const limitMs = findSessionTimeout(ensemble, evidence, session, event, leader).timeoutMs ?? syncLimitMs(ensemble);
+
+  const relay = makeWait(ensemble, leader, server, limitMs, 'heartbeat');
+  const heartbeat = makeWait(ensemble, server === -1 ? leader : server, client, limitMs, 'heartbeat');
+  return findFirst(
+    () => (isRelayed ? [] : explainBlockage(moment, relay)),
+    () => explainWait(moment, heartbeat),
+    () => explainWait(moment, relay),
+  );
 }
 
 /**
  * Returns the earliest faults that were enough to leave a leader without a quorum. `synced` are the servers that it
  * still heard from.
  */
-function quorumBreakingFaults(
-  history: RecordedRun,
-  { id, node }: Pick<TraceEvent, 'id' | 'node'>,
+function explainLostQuorum(
+  ensemble: Ensemble,
+  leader: number,
   synced: readonly number[],
-): number[] {
-  const { ensemble, evidence } = history;
-  if (findServer(ensemble, node) === undefined) return [];
+  explainVoter: (node: number) => readonly Holder[],
+): Holder[] {
+  const { verifier } = configsKnownToServer(ensemble, { node: leader }).current;
+  const silent = verifier.voters
+    .filter((sid) => !synced.includes(sid))
+    .map((sid) => ({ sid, holders: explainVoter(nodeOfSid(ensemble, sid)) }))
+    .filter(({ holders }) => holders.length > 0);
 
-  const verifier =
-    lastNoteAt(evidence, node, id, 'config-activated')?.verifier ??
-    configsKnownToServer(ensemble, { node }).current.verifier;
-  const silent = ensemble.servers
-    .filter((peer) => peer.node !== node && verifier.voters.includes(peer.sid) && !synced.includes(peer.sid))
-    .map((peer) => ({
-      sid: peer.sid,
-      faults: blockingFaults(evidence.faultSnapshots, [silenceBefore(history, id, node, peer.node)]),
-    }))
-    .filter(({ faults }) => faults.length > 0);
-
-  const isEnough = (chosen: readonly number[]): boolean => {
-    const isSilenced = (voter: number): boolean =>
-      silent.some(({ sid, faults }) => sid === voter && faults.every((each) => chosen.includes(each)));
+  const isEnough = (chosen: readonly Holder[]): boolean => {
+    const isChosen = ({ event }: Holder): boolean => chosen.some((each) => each.event === event);
+    const silenced = silent.flatMap(({ sid, holders }) => (holders.every(isChosen) ? sid : []));
     return !isQuorum(
       verifier,
-      verifier.voters.filter((voter) => !isSilenced(voter)),
+      verifier.voters.filter((sid) => !silenced.includes(sid)),
     );
   };
 
-  const all = [...new Set(silent.flatMap(({ faults }) => faults))].sort((a, b) => a - b);
+  const byEvent = new Map(silent.flatMap(({ holders }) => holders).map((holder) => [holder.event, holder]));
+  const all = [...byEvent.values()].sort((a, b) => a.event - b.event);
   if (!isEnough(all)) return [];
 
   let needed = all;
-  for (const fault of all.toReversed()) {
-    const without = needed.filter((each) => each !== fault);
+  for (const holder of all.toReversed()) {
+    const without = needed.filter((each) => each !== holder);
     if (isEnough(without)) needed = without;
   }
 
   return needed;
-}
-
-/** Returns the time since `listener` last heard from `peer`. */
-function silenceBefore({ trace, evidence }: RecordedRun, until: number, listener: number, peer: number): Silence {
-  const always = { listener, peer, since: 0, until };
-  // Skip the slow scan for the last packet if no fault ever blocked these two nodes.
-  if (blockingFaults(evidence.faultSnapshots, [always]).length === 0) return always;
-  for (let id = until - 1; id >= trace.first; id--) {
-    const row = traceRowAt(trace, id);
-    // Votes have their own connection, and reset no timeout.
-    if (row?.node !== listener || !row.kind.startsWith('packet') || kindOf(row.thread) === RECV_WORKER) continue;
-    const sent = traceRowAt(trace, row.cause);
-    if (sent?.node === peer) return { ...always, since: sent.id };
-  }
-  return always;
 }

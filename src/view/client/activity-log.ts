@@ -12,9 +12,9 @@ import { isExternalClientCutOff } from '../../ensemble/external-clients-state.ts
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { appendTraceRow, makeTrace, type Trace } from '../../ensemble/trace.ts';
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
-import { describeConnectionLoss } from '../../text/connection-loss.ts';
+import { describeConnectionLoss, DISCONNECT_REASONS } from '../../text/connection-loss.ts';
 import { describeHandshake } from '../../text/narration/authentication.ts';
-import { describeReturn, DISCONNECT_REASONS } from '../../text/narration/client.ts';
+import { describeReturn } from '../../text/narration/client.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { describeResult } from '../../text/narration/operations.ts';
@@ -25,10 +25,9 @@ import {
   recordConnections,
   type ConnectionHistory,
 } from '../causes/connection-history.ts';
-import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../causes/evidence.ts';
+import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence, type RecordedRun } from '../causes/evidence.ts';
 import { explainClientLoss, explainLostConnection, type ExplainedLoss } from '../causes/lost-connection.ts';
 import { explainExpiry } from '../causes/session-expiry.ts';
-import type { RecordedRun } from '../causes/timeouts.ts';
 import { makeCommitRecord, recordCommits, type CommitRecord } from '../record/commits.ts';
 import { indexCommit, makeCommittedChanges, type CommittedChanges, type Moment } from './committed-changes.ts';
 import { pendingWatches, type Call, type SessionRecord } from './session-record.ts';

@@ -9,8 +9,8 @@ import { describeGivingUp } from '../../text/narration/client.ts';
 import { expirationTimeoutMs } from '../../zookeeper/client/client-cnxn.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
+import type { RecordedRun } from '../causes/evidence.ts';
 import { explainClientLoss, type ExplainedLoss } from '../causes/lost-connection.ts';
-import type { RecordedRun } from '../causes/timeouts.ts';
 import type { EventLog } from '../record/event-log.ts';
 
 /** A lost connection that can share a sentence with others. */

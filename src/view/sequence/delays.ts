@@ -12,6 +12,8 @@ import {
   WAIT_TEXT,
 } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
+import type { Silence } from '../causes/obstacles.ts';
+import { proveDelay } from '../causes/proofs.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { FaultSnapshot } from '../record/fault-spans.ts';
@@ -71,27 +73,13 @@ function snapshotsDuring({ eventLog: { faultSnapshots } }: ChartSource, since: n
   );
 }
 
-/** Names the fault that held up a node, or the messages between two, in a range of events; null if none did. */
-export function faultReason(
-  source: ChartSource,
-  nodes: readonly number[],
-  since: number,
-  until: number,
-): string | null {
-  const during = snapshotsDuring(source, since, until);
-  const faults = during
-    .flatMap(({ active }) => active)
-    .filter((fault) => fault.nodes.every((node) => nodes.includes(node)))
-    .filter(({ kind, settings }) => kind !== 'disk' || settings.some(({ isSlow }) => isSlow === true));
-
-  for (const [kind, isOnLink, describe] of FAULT_REASONS) {
-    // A message that has left doesn't depend on its sender.
-    const fault = faults.find(
-      (each) => each.kind === kind && (isOnLink ? nodes.length > 1 : each.nodes[0] === nodes.at(-1)),
-    );
-    if (fault !== undefined) return describe(source.names.node(nodes.at(-1) ?? null));
-  }
-  return null;
+/** Names the fault that held up a node, or a message to it; null if none did. */
+export function faultReason({ eventLog, names }: ChartSource, silence: Silence): string | null {
+  const isOwnWork = silence.listener === silence.peer;
+  const reason = FAULT_REASONS.find(
+    ([kind, isOnLink]) => !(isOnLink && isOwnWork) && proveDelay({ evidence: eventLog }, silence, kind).length > 0,
+  );
+  return reason?.[2](names.node(silence.listener)) ?? null;
 }
 
 function blockageAt({ active, obstacles }: FaultSnapshot, { from, to }: Message): Blockage['kind'] | null {
@@ -144,12 +132,12 @@ function blockageRows(rows: readonly Row[], source: ChartSource): Row[] {
 
 /** Returns the start of a message's last stretch, in which nothing blocked it, and why that was slow. */
 function lastLeg(message: Message, source: ChartSource): { readonly since: number; readonly reason: string | null } {
-  const { from, to, received, mishap } = message;
+  const { from, to, receivedAt, mishap } = message;
   const blockage = listBlockages(message, source).at(-1);
-  const { event, at: since } = blockage?.end ?? message;
+  const { at: since } = blockage?.end ?? message;
   if (blockage?.kind === 'cut') return { since, reason: MISHAP_REASONS.cut };
   if (blockage === undefined && mishap !== null) return { since, reason: MISHAP_REASONS[mishap] };
-  return { since, reason: faultReason(source, [from, to], event, received) };
+  return { since, reason: faultReason(source, { listener: to, peer: from, sinceUs: since, untilUs: receivedAt }) };
 }
 
 /** The copies of a broadcast share a row if they arrived together. */
@@ -225,18 +213,20 @@ export function withSilences(
 
     const nodes = row.messages[0] === undefined ? row.nodes : [row.messages[0].from];
     const pause = pauseBefore(row);
-    const reason = pause?.reason ?? explainSilence(source, row, sorted[i - 1]?.event ?? 0, nodes[0]);
+    const reason =
+      pause?.reason ?? explainSilence(source, row, { event: sorted[i - 1]?.event ?? 0, at: since }, nodes[0]);
     return [waitRow(since, { event: row.event, at: until }, reason, pause?.waiters ?? nodes), row];
   });
 }
 
-function explainSilence(source: ChartSource, next: Row, since: number, node: number | undefined): string {
+function explainSilence(source: ChartSource, next: Row, since: Moment, node: number | undefined): string {
   if (node === undefined || (next.kind !== 'message' && next.kind !== 'quorum')) return WAIT_TEXT.passes;
 
   const name = source.names.node(node);
-  const causes = recentCauses(source.trace, next.event).filter(({ id }) => id > since);
+  const causes = recentCauses(source.trace, next.event).filter(({ id }) => id > since.event);
   const isDisk = causes.some((cause) => cause.node === node && DISK_EVENT.test(cause.kind));
-  return faultReason(source, [node], since, next.event) ?? (isDisk ? WAIT_TEXT.disk(name) : WAIT_TEXT.until(name));
+  const reason = faultReason(source, { listener: node, peer: node, sinceUs: since.at, untilUs: next.at });
+  return reason ?? (isDisk ? WAIT_TEXT.disk(name) : WAIT_TEXT.until(name));
 }
 
 /** Returns the wait that's still going on at the cursor, if it's long. Before the last row, it lasts until the horizon. */

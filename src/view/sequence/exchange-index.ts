@@ -1,5 +1,6 @@
 /** Sorts a run's transcript into exchanges. It continues where it left off, so a frame pays only for its new events. */
 
+import { isBatching } from '../causes/causal-chain.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { recentCauses, type ChartSource, type Exchange } from './exchange.ts';
 import { makeJoinSorter, sortJoinMessage, sortJoinNote, type JoinSorter } from './sort-joins.ts';
@@ -13,9 +14,6 @@ export interface ExchangeIndex {
   readonly joins: JoinSorter;
   readonly requests: RequestSorter;
 }
-
-/** A cause this long ago on the same node only set a timer. */
-const TIMER_US = 50_000;
 
 export function makeExchangeIndex(): ExchangeIndex {
   return { exchanges: [], owners: [], joins: makeJoinSorter(), requests: makeRequestSorter() };
@@ -56,13 +54,14 @@ export function exchangeBehind(
   event: number,
 ): Exchange | undefined {
   const causes = recentCauses(trace, event);
-  for (const { id, node, at } of causes) {
-    if (node === causes[0]?.node && causes[0].at - at > TIMER_US) break;
-
+  for (const { id, node, kind, thread } of causes) {
     for (let i = countUpToEvent(transcript, id) - 1; transcript[i]?.event === id; i--) {
       if (owners[i] !== undefined) return owners[i];
     }
-    if (node !== causes[0]?.node) break;
+
+    // What a thread did before a timer fired isn't why it fired.
+    const isTimer = kind.startsWith('timeout') && !isBatching(thread);
+    if (isTimer || node !== causes[0]?.node) break;
   }
   return undefined;
 }

@@ -185,12 +185,8 @@ function diskRows(exchange: Exchange, write: Write | undefined, source: ChartSou
   return groupByKey(slow, ({ synced }) => String(Math.floor(synced.at / LONG_US))).map((group) => {
     const [{ since, synced }] = group;
     const nodes = group.map((each) => each.synced.node).sort((a, b) => a - b);
-    return waitRow(
-      since.at,
-      synced,
-      WAIT_TEXT.fsync(nodes.map(source.names.node), faultReason(source, [synced.node], since.event, synced.event)),
-      nodes,
-    );
+    const wait = { listener: synced.node, peer: synced.node, sinceUs: since.at, untilUs: synced.at };
+    return waitRow(since.at, synced, WAIT_TEXT.fsync(nodes.map(source.names.node), faultReason(source, wait)), nodes);
   });
 }
 
