@@ -36,19 +36,24 @@ export function findBlocker(world: World, evidence: CauseEvidence, wait: Wait): 
   const isOpen = wait.awaits !== 'heartbeat' && links.some((link) => findPeerEnd(link, wait) === 'open');
   const isStop = ({ severity, source }: Obstacle): boolean => severity === 'total' && (source === 'fault' || !isOpen);
   const stop = findObstacle(evidence.faultSnapshots, wait, isStop);
-  return holder ?? findDrop(evidence, wait) ?? stop ?? findPowerLoss(evidence, links, wait);
+  return holder ?? findDrop(evidence, wait) ?? stop ?? findProcessEnd(evidence, links, wait);
 }
 
-/** A machine that has lost power never tells its peers that their connections are gone, even once it's back. */
-function findPowerLoss(
+/**
+ * Returns the fault that ended the peer's process, if the two have had no connection since. A machine that has lost
+ * power never tells its peers that theirs are gone, even once it's back.
+ */
+function findProcessEnd(
   { faultSnapshots }: CauseEvidence,
   links: readonly Readonly<LinkPart>[],
   wait: Wait,
 ): Holder | undefined {
-  if (links.length === 0 || !links.every((link) => findPeerEnd(link, wait) === 'gone')) return undefined;
+  if (!links.every((link) => findPeerEnd(link, wait) === 'gone')) return undefined;
 
-  const isEnd = ({ kind, nodes }: Obstacle): boolean => kind === 'off' && nodes[0] === wait.peer;
-  return faultSnapshots.findLast(({ obstacles }) => obstacles.some(isEnd))?.obstacles.find(isEnd);
+  const isEnd = ({ kind, nodes }: Obstacle): boolean => (kind === 'off' || kind === 'down') && nodes[0] === wait.peer;
+  const last = faultSnapshots.findLastIndex(({ obstacles }) => obstacles.some(isEnd));
+  const isRecent = (faultSnapshots[last + 1]?.at ?? Infinity) >= wait.sinceUs;
+  return isRecent || links.length > 0 ? faultSnapshots[last]?.obstacles.find(isEnd) : undefined;
 }
 
 /** Returns the fault that slows the peer's own work. It matters only if nothing has blocked the way to that peer. */

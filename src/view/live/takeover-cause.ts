@@ -1,7 +1,7 @@
 /** Records which faults began an election, so that Story leads up to the takeover with one of them. */
 
+import type { RecordedRun } from '../causes/evidence.ts';
 import { proveCause, proveDiskFailure } from '../causes/proofs.ts';
-import type { RecordedRun } from '../causes/timeouts.ts';
 import type { Step } from './steps.ts';
 
 /** The steps must already include the latest event. */
