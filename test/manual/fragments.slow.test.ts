@@ -20,12 +20,11 @@ const FRAGMENTS = PAGES.flatMap((page) =>
     .map(({ code }, i) => ({ page, number: i + 1, code })),
 );
 
-test.for(FRAGMENTS)('fragment $number of $page gets only the warnings that the manual announces', ({ page, code }) => {
+test.for(FRAGMENTS)('fragment $number of $page runs without a warning', ({ page, code }) => {
   const missing = ['name: fragment', 'clients: [alice]'].filter(
     (line) => !new RegExp(`^${line.split(' ')[0]}`, 'm').test(code),
   );
-  const announced = code.includes('set-counter') ? [{ kind: 'releases-differ' }] : [];
-  expect(problemsOf(runToEnd(openRun(parseScenario([...missing, code].join('\n'), page))))).toMatchObject(announced);
+  expect(problemsOf(runToEnd(openRun(parseScenario([...missing, code].join('\n'), page))))).toEqual([]);
 });
 
 test("each row of the guide's table of faults runs without a warning", () => {
