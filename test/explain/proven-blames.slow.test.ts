@@ -8,12 +8,12 @@ import { replayFailedLine } from '../../src/explain/line/replays.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../src/simulation/result.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { timeoutAt } from '../../src/view/causes/evidence.ts';
 import {
   makeClientActivityLog,
   recordClientActivity,
   type ClientActivityLog,
 } from '../../src/view/client/activity-log.ts';
-import { lastingOnsetsAt } from '../../src/view/record/fault-spans.ts';
 import { repeats, SEED } from '../support/sample.ts';
 import { drawThreeFaults } from './generated-faults.ts';
 
@@ -28,13 +28,13 @@ function listChain(trace: Trace, event: number): number[] {
   return row.kind.startsWith('timeout') ? [event] : [event, ...listChain(trace, row.cause)];
 }
 
-/** The chain holds the fault itself, or a timeout that came while the fault lasted. */
+/** The chain holds the fault itself, or a timeout whose packet it held. */
 function isLinked({ trace, memory, connections }: ClientActivityLog, loss: number, fault: number): boolean {
   const departures = [...connections.left.values()].filter(({ event }) => event < loss);
   const chains = [loss, ...departures.slice(-3).map(({ event }) => event)].map((event) => listChain(trace, event));
-  return chains.some(
-    (chain) => chain.includes(fault) || lastingOnsetsAt(memory.faultSnapshots, chain.at(-1) ?? 0).includes(fault),
-  );
+  const isHolder = (event: number): boolean =>
+    timeoutAt(memory, event)?.holders.some((each) => each.event === fault) === true;
+  return chains.flat().some((event) => event === fault || isHolder(event));
 }
 
 function listUnprovenBlames(text: string): number[] {

@@ -1,42 +1,35 @@
 /** Explains what the packets that a fault caught have to do with a failed line. */
 
-import { notesOf } from '../../actions/note.ts';
 import type { Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isBlocking, listBlockedPackets, makesLate, type CaughtNote } from '../../kernel/network-note.ts';
+import { isBlocking, listBlockedPackets, makesLate } from '../../kernel/network-note.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnBlockedRequest, causesClientTimeout } from '../../simulation/warnings/blocked-requests.ts';
 import { CATCHES_TOLD, describePartialReach, describePastCatch } from '../../text/narration/caught-packets.ts';
-import type { CausalStep } from '../../view/causes/evidence.ts';
+import type { Catch, CausalStep, CauseEvidence } from '../../view/causes/evidence.ts';
 import { proveCatch } from '../../view/causes/proofs.ts';
+import { countUpToEvent } from '../../view/record/binary-search.ts';
 import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import { findCatchOnset } from '../steps/drop-steps.ts';
-import type { RecordedNote } from '../steps/history.ts';
 import { decisive, stepOf } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { Scene } from './record.ts';
 
-type Catch = RecordedNote<CaughtNote>;
-
 /** It isn't rewound, so an earlier scene must ignore the later entries. */
 export interface CatchRecord {
-  readonly all: Catch[];
-  /** Those that are still late, as of the latest event. */
+  /** The caught packets that are still late, as of the latest event. */
   blocking: readonly Catch[];
   /** The packets that made a client time out, by the event of that timeout. */
   readonly clientBlockers: Map<number, Catch>;
 }
 
-export function recordCatches(catches: CatchRecord, { world }: Ensemble): void {
-  const { all, clientBlockers } = catches;
-  const { id: event, at, node } = world.record;
+/** The evidence must already include the latest event. */
+export function recordCatches(catches: CatchRecord, evidence: CauseEvidence, { world }: Ensemble): void {
+  const event = world.record.id;
   const culprit = catches.blocking.find(({ note }) => causesClientTimeout(world, note));
-  if (culprit !== undefined) clientBlockers.set(event, culprit);
+  if (culprit !== undefined) catches.clientBlockers.set(event, culprit);
 
-  const caught = notesOf(world.record).flatMap((note) =>
-    note.type === 'packet-caught' ? { event, at, node, note } : [],
-  );
-  all.push(...caught);
+  const caught = evidence.catches.slice(countUpToEvent(evidence.catches, event - 1));
 
   // One catch a connection is enough, since the others wait behind it.
   const blocking = catches.blocking.filter(({ note }) => isBlocking(world, note));
@@ -61,7 +54,7 @@ export function explainBlockedPacket(
 ): Cause | null {
   const isOnPath = ({ note }: Catch): boolean =>
     note.receiver === receiver && (sender === undefined || note.sender === sender);
-  for (const caught of listCatches(scene).filter(isOnPath)) {
+  for (const caught of scene.evidence.catches.filter(isOnPath)) {
     const position = listBlockedPackets(scene.ensemble.world, caught.note).findIndex(({ packet }) => isWanted(packet));
     if (position !== -1) return blame(scene, caught, position > 0);
   }
@@ -102,17 +95,13 @@ export function catchSteps(scene: Scene): CausalStep[] {
 }
 
 function listToldCatches(scene: Scene): Catch[] {
-  const counts = new Map(listCatches(scene).map(({ event, note }) => [note.rule ?? -event, note.nth]));
-  const told = listCatches(scene).filter(
+  const counts = new Map(scene.evidence.catches.map(({ event, note }) => [note.rule ?? -event, note.nth]));
+  const told = scene.evidence.catches.filter(
     ({ event, note }) => note.nth === 1 || (counts.get(note.rule ?? -event) ?? 0) <= CATCHES_TOLD,
   );
   return told.slice(-CATCHES_TOLD);
 }
 
 export function describePartialFaults(scene: Scene): string[] {
-  return [...new Set(listCatches(scene).flatMap(({ note }) => describePartialReach(note) ?? []))];
-}
-
-export function listCatches({ catches, ensemble }: Scene): Catch[] {
-  return catches.all.filter(({ event }) => event <= ensemble.world.events);
+  return [...new Set(scene.evidence.catches.flatMap(({ note }) => describePartialReach(note) ?? []))];
 }

@@ -9,7 +9,6 @@ import type { FaultAction } from '../../view/live/fault-actions.ts';
 import { findRuleOnset, lastingOnsetsAt } from '../../view/record/fault-spans.ts';
 import type { Suspect } from '../replay/suspects.ts';
 import { findCatchOnset } from '../steps/drop-steps.ts';
-import { listCatches } from './caught-packets.ts';
 import { findNotes, type Scene } from './record.ts';
 
 export interface Deed {
@@ -139,7 +138,7 @@ export function joinDeeds(deeds: readonly Deed[]): string {
 /** Returns the events of the faults that are still in effect, or whose packet is still late or will never arrive. */
 export function listLastingFaults(scene: Scene): number[] {
   const { faultSnapshots } = scene.evidence;
-  const missing = listCatches(scene).filter(({ note }) => isMissing(scene, note));
+  const missing = scene.evidence.catches.filter(({ note }) => isMissing(scene, note));
   return [
     ...lastingOnsetsAt(faultSnapshots, Infinity),
     ...new Set(missing.flatMap((each) => findCatchOnset(faultSnapshots, each) ?? [])),
@@ -152,7 +151,7 @@ function isMissing({ ensemble }: Scene, note: CaughtNote): boolean {
 
 /** Returns a clause on the actions' first catch, preferably one that's still missing; null if they caught nothing. */
 function describeCatches(scene: Scene, actions: readonly FaultAction[]): string | null {
-  const catches = listCatches(scene).filter((each) => {
+  const catches = scene.evidence.catches.filter((each) => {
     const onset = findCatchOnset(scene.evidence.faultSnapshots, each);
     return actions.some(({ event }) => event === onset);
   });

@@ -70,7 +70,7 @@ export function makeLineRecord(): LineRecord {
     evidence,
     commits,
     requests,
-    catches: { all: [], blocking: [], clientBlockers: new Map() },
+    catches: { blocking: [], clientBlockers: new Map() },
     owners: new Map(),
     failedConnects: [],
     watchNotes: [],
@@ -120,7 +120,7 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   record.start ??= forkEnsemble(ensemble);
   recordClientActivity(record.activity, ensemble);
   recordRequests(record.requests, ensemble);
-  recordCatches(record.catches, ensemble);
+  recordCatches(record.catches, record.evidence, ensemble);
   const { id: event, at, node } = ensemble.world.record;
 
   // The evidence has the other exits already, from the narration.

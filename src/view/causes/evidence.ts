@@ -35,6 +35,7 @@ export interface EvidenceEntry {
 export interface Catch {
   readonly event: number;
   readonly at: number;
+  readonly node: number;
   readonly note: CaughtNote;
 }
 
@@ -48,7 +49,7 @@ export interface CauseEvidence {
   readonly disconnects: { readonly event: number; readonly node: number }[];
   /** The notes about elections, lost roles, and failed disks, whether or not they're narrated. */
   readonly details: EvidenceEntry[];
-  /** The packets that faults have held, delayed, or dropped. */
+  /** The packets that faults have held, delayed, dropped, or duplicated. */
   readonly catches: Catch[];
   readonly timeouts: Timeout[];
 }
@@ -95,8 +96,7 @@ export function recordConnectivity(evidence: CauseEvidence, ensemble: Ensemble):
   }
 
   for (const note of notesOf(record)) {
-    if (note.type === 'packet-caught' && note.action !== 'duplicate')
-      catches.push({ event: record.id, at: record.at, note });
+    if (note.type === 'packet-caught') catches.push({ event: record.id, at: record.at, node: record.node, note });
   }
 
   recordTimeout(evidence, ensemble);

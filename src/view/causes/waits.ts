@@ -126,7 +126,7 @@ function findDrop(evidence: CauseEvidence, wait: Wait): Holder | undefined {
 
 /** Returns the fault behind the first catch that fits. */
 function findCatch({ catches, faultSnapshots }: CauseEvidence, fits: (caught: Catch) => boolean): Holder | undefined {
-  const caught = catches.find(fits);
+  const caught = catches.find((each) => each.note.action !== 'duplicate' && fits(each));
   if (caught === undefined) return undefined;
 
   const { rule, sender, receiver } = caught.note;
