@@ -66,6 +66,7 @@ test.for([
   ["the leader's own disk, when a follower's ack is late", 90, [0]],
   ['a cut that has healed while TCP backs off', 15, [0, 2]],
   ['a power loss that has left a connection open', 110, [1, 2]],
+  ['a power loss just before the timeout', 1102, [0]],
 ] as const)('%s: exactly the needed faults are blamed', ([, seed, expected]) => {
   const plan = drawPlan(seed);
   const blames = listBlames(plan);

@@ -226,7 +226,7 @@ function explainNoHeartbeat(moment: Moment, session: string): readonly Holder[] 
   return findFirst(
     () => (isRelayed ? [] : explainBlockage(moment, relay)),
     () => explainWait(moment, heartbeat),
-    () => explainWait(moment, relay),
+    () => explainBlockage(moment, relay),
   );
 }
 

@@ -52,8 +52,11 @@ function findProcessEnd(
 
   const isEnd = ({ kind, nodes }: Obstacle): boolean => (kind === 'off' || kind === 'down') && nodes[0] === wait.peer;
   const last = faultSnapshots.findLastIndex(({ obstacles }) => obstacles.some(isEnd));
-  const isRecent = (faultSnapshots[last + 1]?.at ?? Infinity) >= wait.sinceUs;
-  return isRecent || links.length > 0 ? faultSnapshots[last]?.obstacles.find(isEnd) : undefined;
+  const end = faultSnapshots[last]?.obstacles.find(isEnd);
+  if (links.length === 0) return (faultSnapshots[last + 1]?.at ?? Infinity) >= wait.sinceUs ? end : undefined;
+
+  const beganUs = faultSnapshots.find(({ event }) => event === end?.event)?.at ?? Infinity;
+  return wait.untilUs - beganUs >= (wait.untilUs - wait.sinceUs) * LASTING_SHARE ? end : undefined;
 }
 
 /** Returns the fault that slows the peer's own work. It matters only if nothing has blocked the way to that peer. */
