@@ -6,13 +6,15 @@ import { nodeOf, threadRef } from '../kernel/node-index.ts';
 import { isUp } from '../kernel/node.ts';
 import { MAIN } from '../kernel/thread-state.ts';
 import type { Program, World } from '../kernel/world.ts';
-import { makeProgramHistory } from '../programs/history.ts';
+import { makeProgramHistory, NO_TURN, snapshotPositions, type ProgramHistory } from '../programs/history.ts';
 import { mainFileOf, type ClientProgram, type Report, type SourceLine } from '../programs/program.ts';
 import { makeProgramState, PROGRAM, type ProgramState } from '../programs/state.ts';
 import { stepProgram } from '../programs/thread.ts';
 import type { Ensemble } from './ensemble.ts';
 import { clientRefAt } from './memory.ts';
 import type { EnsembleSpec } from './spec.ts';
+
+const histories = new WeakMap<Program, ProgramHistory>();
 
 /** Returns the wrapper for the clients of one ensemble. */
 export function makeProgramWrapper({
@@ -24,14 +26,29 @@ export function makeProgramWrapper({
   return (client, program) => {
     if (program === undefined) return client;
     const history = makeProgramHistory(program, owner);
-    return {
+    const wrapped: Program = {
       ...client,
       allot: (parts, ...rest) =>
         Object.assign({ program: allocate(parts, PROGRAM, makeProgramState(0)) }, client.allot(parts, ...rest)),
       context: (base, refs) =>
         Object.assign(client.context(base, refs), { app: { step: stepProgram }, history, peers }),
     };
+
+    histories.set(wrapped, history);
+    return wrapped;
   };
+}
+
+/** Returns a function that makes the next fork of the world's current state cheaper to run. */
+export function snapshotPrograms(world: World): () => void {
+  const positions = world.nodes.flatMap(({ program }, node) => {
+    const history = histories.get(program);
+    if (history === undefined) return [];
+
+    const turn = programStateAt(world, node)?.turn ?? NO_TURN;
+    return turn === NO_TURN ? [] : { history, turn };
+  });
+  return snapshotPositions(positions);
 }
 
 /** Returns the state of a client's program; null if it has none, or its process is down. */

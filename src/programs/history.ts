@@ -1,11 +1,11 @@
 /**
  * The inputs and outputs of one client's program, as a tree that all forks of a run share. A suspended function can't
  * be copied, so a world holds only the number of its latest turn. Repeating a turn needs no interpreter, and a new
- * branch rebuilds the program from its inputs.
+ * branch replays its inputs since the latest turn that has a live program.
  */
 
 import { assert } from '../base/assert.ts';
-import { installedInterpreter, type ProgramOwner, type RunningProgram } from './interpreter.ts';
+import { installedInterpreter, type Interpreter, type ProgramOwner, type RunningProgram } from './interpreter.ts';
 import type { ClientProgram, ProgramInput, ProgramOutput } from './program.ts';
 
 export interface Turn {
@@ -27,6 +27,12 @@ export interface ProgramHistory {
   readonly running: Map<number, RunningProgram>;
 }
 
+/** Where a program is in its history. */
+export interface ProgramPosition {
+  readonly history: ProgramHistory;
+  readonly turn: number;
+}
+
 /** The turn of a process whose program hasn't started. */
 export const NO_TURN = -1;
 
@@ -40,29 +46,69 @@ export function takeTurn(history: ProgramHistory, previous: number, input: Progr
   const known = siblings.find((turn) => JSON.stringify(turn.input) === JSON.stringify(input));
   if (known !== undefined) return known;
 
-  let program = running.get(previous) ?? rebuild(history, previous);
+  let program = takeProgram(history, previous);
   let output = program(input);
   while (output === null) {
-    program = rebuild(history, previous);
+    program = takeProgram(history, previous);
     output = program(input);
   }
 
   const turn = { id: turns.length, previous, input, output, size: estimateSize(input) + estimateSize(output.commands) };
   turns.push(turn);
   following.set(previous, [...siblings, turn]);
-  running.delete(previous);
   running.set(turn.id, program);
   return turn;
 }
 
-function rebuild({ program, owner, turns }: ProgramHistory, last: number): RunningProgram {
-  const interpreter = installedInterpreter();
-  assert(interpreter !== null, 'the interpreter is installed before a program runs');
+/**
+ * Returns a function that puts live programs back at these positions of one run. It only saves time: a fork from there
+ * then needn't compile and replay them.
+ */
+export function snapshotPositions(positions: readonly ProgramPosition[]): () => void {
+  const pasts = positions.map(({ history, turn }) => ({
+    program: history.program,
+    inputs: listInputs(history, NO_TURN, turn),
+  }));
+  const [first] = positions;
+  const restore = first === undefined ? null : interpreter().snapshot(pasts, first.history.owner);
+  if (restore === null) return () => {};
+
+  return () => {
+    const programs = restore();
+    for (const [i, { history, turn }] of positions.entries()) {
+      const program = programs[i];
+      assert(program !== undefined, 'a snapshot has all of its programs');
+      history.running.clear();
+      history.running.set(turn, program);
+    }
+  };
+}
+
+/** Returns a program that has just taken the turn `last`, and removes it from the live ones. */
+function takeProgram(history: ProgramHistory, last: number): RunningProgram {
+  const { turns, running } = history;
+  let live = last;
+  while (live !== NO_TURN && !running.has(live)) live = turns[live]?.previous ?? NO_TURN;
+
+  const program = running.get(live) ?? interpreter().start(history.program, history.owner);
+  running.delete(live);
+  for (const input of listInputs(history, live, last)) program(input);
+  return program;
+}
+
+/** Returns the inputs on the way from one turn to a later one. */
+function listInputs({ turns }: ProgramHistory, from: number, to: number): ProgramInput[] {
   const inputs: ProgramInput[] = [];
-  for (let turn = turns[last]; turn !== undefined; turn = turns[turn.previous]) inputs.push(turn.input);
-  const running = interpreter.start(program, owner);
-  for (const input of inputs.toReversed()) running(input);
-  return running;
+  for (let turn = turns[to]; turn !== undefined && turn.id !== from; turn = turns[turn.previous]) {
+    inputs.push(turn.input);
+  }
+  return inputs.reverse();
+}
+
+function interpreter(): Interpreter {
+  const installed = installedInterpreter();
+  assert(installed !== null, 'the interpreter is installed before a program runs');
+  return installed;
 }
 
 function estimateSize(value: unknown): number {

@@ -17,11 +17,22 @@ export interface ProgramOwner {
   readonly processes: number;
 }
 
+/** A program, and the inputs that have brought it to its state. */
+export interface ProgramPast {
+  readonly program: ClientProgram;
+  readonly inputs: readonly ProgramInput[];
+}
+
 export interface Interpreter {
   /** Returns the names of the functions that the main file exports. Throws InputError if it can't be loaded. */
   readonly listExports: (files: ProgramFiles) => readonly string[];
   readonly listAssertions: (files: ProgramFiles) => readonly SourceLine[];
   readonly start: (program: ClientProgram, owner: ProgramOwner) => RunningProgram;
+  /**
+   * Replays the programs once, and returns a function that gives them back in that state, and discards all others.
+   * Returns null if they need too much memory.
+   */
+  readonly snapshot: (pasts: readonly ProgramPast[], owner: ProgramOwner) => (() => RunningProgram[]) | null;
 }
 
 let installed: Interpreter | null = null;

@@ -30,6 +30,12 @@ export class Watchers<W> {
     return [...new Set([...due].map(({ watcher }) => watcher))];
   }
 
+  copy(): Watchers<W> {
+    const copy = new Watchers<W>();
+    copy.#watches = this.#watches.slice();
+    return copy;
+  }
+
   /** Watches end with their session. */
   clear(): W[] {
     return this.#watches.splice(0).map(({ watcher }) => watcher);

@@ -19,7 +19,7 @@ import {
 } from '../../programs/program.ts';
 import { checkDurationArgument, checkWorkloadName, parseReport } from '../client/arguments.ts';
 import { findRequestWarning, findWrongNumber } from '../client/mistakes.ts';
-import { makeRandom } from '../client/random.ts';
+import { makeRandomSequence } from '../client/random.ts';
 import { REQUESTS, ZooKeeperError, type ClientRequest } from '../client/requests.ts';
 import { describeUnknownStatField, locateFieldRead } from '../client/stat-fields.ts';
 import { Watchers } from '../client/watchers.ts';
@@ -45,16 +45,17 @@ interface ProgramLines {
 
 export class Host {
   readonly #lines: ProgramLines;
-  readonly #warnings: ProgramWarning[] = [];
+  #warnings: ProgramWarning[] = [];
   readonly #program: ClientProgram;
   readonly #act: (action: ProgramAction) => void;
   #name = '';
   #nextId = 0;
-  #random = makeRandom('');
-  readonly #requests = new Map<number, ClientRequest<unknown>>();
-  readonly #watchers = new Watchers<number>();
-  readonly #unansweredCalls = new Set<unknown>();
-  readonly #openMeasures = new Set<unknown>();
+  #random = makeRandomSequence('');
+  #draws = 0;
+  #requests = new Map<number, ClientRequest<unknown>>();
+  #watchers = new Watchers<number>();
+  #unansweredCalls = new Set<unknown>();
+  #openMeasures = new Set<unknown>();
   /** The functions that the main file exports, once the guest has listed them. */
   exports: readonly string[] | null = null;
 
@@ -145,7 +146,7 @@ export class Host {
         this.#act({ type: 'end-measure', id: Number(id), error: error === undefined ? null : clip(error) });
       }
     },
-    random: () => this.#random(),
+    random: () => this.#random(this.#draws++),
     exports: (names) => void (this.exports = listTexts(names)),
     unknownMember: (name, members) => {
       const near = FAMILIAR_NAMES.get(clip(name)) ?? closestMatch(clip(name), listTexts(members));
@@ -155,13 +156,27 @@ export class Host {
     },
   };
 
+  copy(): Host {
+    const copy = new Host(this.#program, this.#lines, this.#act);
+    copy.#warnings = this.#warnings.slice();
+    copy.#name = this.#name;
+    copy.#nextId = this.#nextId;
+    copy.#random = this.#random;
+    copy.#draws = this.#draws;
+    copy.#requests = new Map(this.#requests);
+    copy.#watchers = this.#watchers.copy();
+    copy.#unansweredCalls = new Set(this.#unansweredCalls);
+    copy.#openMeasures = new Set(this.#openMeasures);
+    return copy;
+  }
+
   toGuestEvent(event: ProgramEvent): object {
     switch (event.type) {
       case 'start': {
         const { files, entry, options } = this.#program;
         this.#name = event.name;
         this.#nextId = event.firstId;
-        this.#random = makeRandom(String(event.seed));
+        this.#random = makeRandomSequence(String(event.seed));
         return { type: 'start', name: event.name, main: mainFileOf(files), entry, options };
       }
       case 'reply':

@@ -1,6 +1,6 @@
 /** Runs clients' programs in QuickJS. They have no access to the real clock, the network, the disk, or the page. */
 
-import type { Interpreter, ProgramOwner, RunningProgram } from '../../programs/interpreter.ts';
+import type { Interpreter, ProgramOwner, ProgramPast, RunningProgram } from '../../programs/interpreter.ts';
 import type { ClientProgram, ProgramFiles, ProgramOutput, SourceLine } from '../../programs/program.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { compileProgram, type CompiledProgram } from './compile.ts';
@@ -43,8 +43,38 @@ class QuickJsInterpreter implements Interpreter {
     const { code } = this.#load(program.files);
     if (engine.isEntered || engine.runtimes > SPARE_RUNTIMES + 2 * owner.processes) this.#reset();
     this.#owners.add(owner);
+    return this.#drive(new SandboxedProgram(engine, code, program), owner);
+  }
+
+  snapshot(pasts: readonly ProgramPast[], owner: ProgramOwner): (() => RunningProgram[]) | null {
+    const engine = this.#engine;
+    const programs = pasts.map(({ program, inputs }) => ({
+      sandboxed: new SandboxedProgram(engine, this.#load(program.files).code, program),
+      inputs,
+    }));
+
+    const snapshot = engine.snapshotAfter(() => {
+      this.#owners.clear();
+      this.#owners.add(owner);
+      const replays = programs.map(({ sandboxed, inputs }) => ({ run: this.#drive(sandboxed, owner), inputs }));
+      for (const { run, inputs } of replays) for (const input of inputs) run(input);
+    });
+    if (snapshot === null) return null;
+
+    const restorers = programs.map(({ sandboxed }) => sandboxed.snapshot());
+    return () => {
+      engine.reset(snapshot);
+      this.#owners.clear();
+      this.#owners.add(owner);
+      for (const restore of restorers) restore();
+      return programs.map(({ sandboxed }) => this.#drive(sandboxed, owner));
+    };
+  }
+
+  /** The result works until the engine's next reset. */
+  #drive(sandboxed: SandboxedProgram, owner: ProgramOwner): RunningProgram {
+    const engine = this.#engine;
     const { generation } = engine;
-    const sandboxed = engine.enter(() => new SandboxedProgram(engine, code, program));
     let failure: ProgramOutput | null = null;
     return ({ event, ...view }) => {
       if (engine.isEntered) this.#reset();

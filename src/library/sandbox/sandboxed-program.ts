@@ -50,7 +50,7 @@ interface Rejection {
 }
 
 export class SandboxedProgram {
-  readonly host: Host;
+  host: Host;
   /** The limit that the program exceeded, which may have left the engine unusable; null while there's none. */
   exceeded: { readonly message: string; readonly place: SourceLine | null } | null = null;
   readonly #engine: Engine;
@@ -62,7 +62,7 @@ export class SandboxedProgram {
   #calls = 0;
   #fuelUntilCollection: number = COLLECTION_FUEL.max;
   /** By the promise's address. */
-  readonly #rejections = new Map<bigint, Rejection>();
+  #rejections = new Map<bigint, Rejection>();
   readonly #newRejections: Rejection[] = [];
   /** The stack trace of the guest's current call. */
   #stack = '';
@@ -106,6 +106,26 @@ export class SandboxedProgram {
 
     const place = exceeded.place ?? this.#guarded(() => this.#readMarkers('lastLoop'))[0] ?? null;
     return { commands: [{ type: 'fail', kind: 'limit', message: exceeded.message, place }], waitsAt: [] };
+  }
+
+  /** Returns a function that restores what the program has outside the engine's memory. Call both between two runs. */
+  snapshot(): () => void {
+    const host = this.host.copy();
+    const guest = this.#openGuest();
+    const handles = new Map(guest.handles);
+    const rejections = new Map(this.#rejections);
+    const fuelUntilCollection = this.#fuelUntilCollection;
+    const stack = this.#stack;
+
+    return () => {
+      this.host = host.copy();
+      this.exceeded = null;
+      this.#guest = { ...guest, handles: new Map(handles) };
+      this.#rejections = new Map(rejections);
+      this.#newRejections.length = 0;
+      this.#fuelUntilCollection = fuelUntilCollection;
+      this.#stack = stack;
+    };
   }
 
   readonly #onRejection = (promise: bigint, reason: bigint, isHandled: boolean): void => {

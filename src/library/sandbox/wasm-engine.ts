@@ -27,6 +27,17 @@ const PAGES = { initial: 256, maximum: 32_768 } as const;
 /** About a second of computing. */
 const FUEL = 300_000_000;
 
+/** A snapshot of a larger heap would cost a hunt too much memory. */
+const SNAPSHOT_HEAP_BYTES_MAX = 16 * 1024 * 1024;
+
+/** The engine's state between two calls. */
+export interface EngineSnapshot {
+  readonly memory: Uint8Array;
+  readonly runtimes: number;
+  /** The entries of each of the wrapper's tables. */
+  readonly callbacks: readonly (readonly (readonly [unknown, unknown])[])[];
+}
+
 export class Engine {
   /** Counts the resets. A runtime from an earlier generation must not be used. */
   generation = 0;
@@ -41,7 +52,8 @@ export class Engine {
   readonly #memory: WebAssembly.Memory;
   readonly #fuel: WebAssembly.Global;
   readonly #stack: WebAssembly.Global;
-  readonly #initial: { readonly memory: Uint8Array; readonly stack: number };
+  readonly #stackTop: number;
+  readonly #initial: EngineSnapshot;
 
   constructor(
     quickJs: QuickJSWASMModule,
@@ -59,11 +71,13 @@ export class Engine {
     this.#memory = memory;
     this.#fuel = fuel;
     this.#stack = stack;
+    this.#stackTop = Number(stack.value);
 
     // The static data and the stack come first. Above them, the heap is still empty.
     this.#initial = {
-      memory: new Uint8Array(memory.buffer).slice(0, Number(stack.value) + PAGE_BYTES),
-      stack: Number(stack.value),
+      memory: new Uint8Array(memory.buffer).slice(0, this.#stackTop + PAGE_BYTES),
+      runtimes: 0,
+      callbacks: [],
     };
 
     const grow = memory.grow.bind(memory);
@@ -113,20 +127,46 @@ export class Engine {
     return this.#quickJs.newRuntime();
   }
 
-  reset(): void {
+  reset({ memory, runtimes, callbacks }: EngineSnapshot = this.#initial): void {
     this.isEntered = true;
-    new Uint8Array(this.#memory.buffer).set(this.#initial.memory);
-    this.#stack.value = this.#initial.stack;
+    new Uint8Array(this.#memory.buffer).set(memory);
+    this.#stack.value = this.#stackTop;
     this.generation += 1;
-    this.runtimes = 0;
+    this.runtimes = runtimes;
     this.isOutOfMemory = false;
 
-    // The wrapper keeps each runtime's callbacks until the runtime is freed.
-    for (const table of Object.values(Reflect.get(this.#quickJs, 'callbacks') as object)) {
-      if (table instanceof Map) table.clear();
+    for (const [i, table] of this.#callbackTables().entries()) {
+      table.clear();
+      for (const [key, value] of callbacks[i] ?? []) table.set(key, value);
     }
 
     this.isEntered = false;
+  }
+
+  /** Resets the engine, and returns its state after `work`; null if that's too large, or `work` caused another reset. */
+  snapshotAfter(work: () => void): EngineSnapshot | null {
+    const heapStart = this.#initial.memory.length;
+    this.reset();
+    new Uint8Array(this.#memory.buffer).fill(0, heapStart);
+    const { generation } = this;
+    work();
+
+    // The allocator keeps a header behind its last block, so only unused memory follows the last word that isn't zero.
+    const words = new Uint32Array(this.#memory.buffer);
+    let end = words.length;
+    while (4 * end > heapStart && words[end - 1] === 0) end -= 1;
+    if (generation !== this.generation || 4 * end - heapStart > SNAPSHOT_HEAP_BYTES_MAX) return null;
+
+    return {
+      memory: new Uint8Array(this.#memory.buffer).slice(0, 4 * end),
+      runtimes: this.runtimes,
+      callbacks: this.#callbackTables().map((table) => [...table]),
+    };
+  }
+
+  /** The wrapper keeps each runtime's callbacks in these until the runtime is freed. */
+  #callbackTables(): Map<unknown, unknown>[] {
+    return Object.values(Reflect.get(this.#quickJs, 'callbacks') as object).filter((each) => each instanceof Map);
   }
 }
 

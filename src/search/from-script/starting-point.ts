@@ -3,6 +3,7 @@
  * only once.
  */
 
+import { snapshotPrograms } from '../../ensemble/with-program.ts';
 import { FAULT_SEARCH_PROPERTIES, type PropertyId } from '../../properties/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
@@ -51,13 +52,16 @@ const FORKS_MAX = 64;
  * watchdog interrupts it.
  */
 export function shareStartingPoint(): <T>(play: () => StartingPoint, use: (start: StartingPoint) => T) => T {
-  let kept: StartingPoint | null = null;
+  let kept: { readonly start: StartingPoint; readonly restorePrograms: () => void } | null = null;
   let uses = 0;
   return (play, use) => {
-    const start = kept ?? play();
+    const start = kept?.start ?? play();
+    const restorePrograms = kept?.restorePrograms ?? snapshotPrograms(start.simulation.ensemble.world);
     kept = null;
+
+    restorePrograms();
     const result = use(start);
-    if (++uses % FORKS_MAX > 0) kept = start;
+    if (++uses % FORKS_MAX > 0) kept = { start, restorePrograms };
     return result;
   };
 }
