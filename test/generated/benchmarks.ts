@@ -23,7 +23,10 @@ const TASKS: Labels = [
   ['lock-test', 'CPU time for a lock test with three clients and 15 rounds'],
   ['large-start', 'CPU time until 99 servers serve'],
   ['large-staggered', 'The same with `stagger: 3ms`'],
-  ['states-fine', 'States per CPU second in `explore`'],
+  [
+    'states-fine',
+    'States per CPU second in `explore models/two-writers`, in fine mode, over 500,000 states and without startup',
+  ],
   ['znode-bytes', 'Memory per znode, with 100,000 on three servers'],
 ];
 
