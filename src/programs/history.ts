@@ -28,7 +28,7 @@ export interface ProgramHistory {
 }
 
 /** Where a program is in its history. */
-export interface ProgramPosition {
+interface ProgramPosition {
   readonly history: ProgramHistory;
   readonly turn: number;
 }

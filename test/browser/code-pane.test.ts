@@ -8,7 +8,7 @@ const FAILOVER = '#s=apps/master-failover&seed=1&e=900';
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const line = (page: Page, text: string) => page.locator('.cm-line', { hasText: text });
-const status = (page: Page, text: string) => page.locator('.code-status', { hasText: text }).waitFor();
+const status = (page: Page, text: string | RegExp) => page.locator('.code-status', { hasText: text }).waitFor();
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -62,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await button(page, 'Stop').click();
     await status(page, 'No bug in');
-    await status(page, 'never lost its connection');
+    await status(page, /never lost its connection|still untried/);
 
     // A Stop that comes too late changes nothing.
     await button(page, 'Stop').click({ force: true });

@@ -31,7 +31,7 @@ const FUEL = 300_000_000;
 const SNAPSHOT_HEAP_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The engine's state between two calls. */
-export interface EngineSnapshot {
+interface EngineSnapshot {
   readonly memory: Uint8Array;
   readonly runtimes: number;
   /** The entries of each of the wrapper's tables. */
@@ -143,7 +143,7 @@ export class Engine {
     this.isEntered = false;
   }
 
-  /** Resets the engine, and returns its state after `work`; null if that's too large, or `work` caused another reset. */
+  /** Resets the engine, and returns its state after `work`; null if that's too large, or `work` reset it again. */
   snapshotAfter(work: () => void): EngineSnapshot | null {
     const heapStart = this.#initial.memory.length;
     this.reset();

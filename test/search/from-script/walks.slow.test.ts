@@ -26,7 +26,7 @@ const startOf = (text: string) => playScript(parseScenario(text, 'test'), {});
 const verbsOf = (clicks: readonly object[] = []) => clicks.map((click) => Object.keys(click)[1]);
 
 function walk(text: string) {
-  const walks = walkApplication(startOf(text), 16, { properties: [], runEvents: 0 });
+  const walks = walkApplication(startOf(text), 18, { properties: [], runEvents: 0 });
   for (let step = walks.next(); ; step = walks.next()) if (step.done === true) return step.value;
 }
 
@@ -53,20 +53,20 @@ const LATE_WRITE = scenarioWith(
 
 test('a walk holds a write until a provoked write has overtaken it, and its seed repeats it in any runner', () => {
   const runSeed = makeSeedRunner({ ...SETTINGS, script: LATE_WRITE });
-  const { find } = runSeed(16);
+  const { find } = runSeed(18);
 
   expect(find?.repro).toMatch(/hold: .*reporter[^]*cut: .*monitor <> reporter[^]*release: [^]*recover: all/);
-  expect(runSeed(16).find).toEqual(find);
-  expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(16).find).toBeNull();
+  expect(runSeed(18).find).toEqual(find);
+  expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(18).find).toBeNull();
 });
 
 test('a chunk that has to stop finishes its first seed, and counts no seed whose walks were cut short', () => {
-  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 15, last: 17 };
+  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 17, last: 19 };
   const stopAfter = (answers: number) =>
     runChunk(task, { now: () => 0, supervise: (run) => run(), shouldStop: () => answers-- <= 0 });
 
-  // The first question comes before seed 16, and the next ones during its walks.
-  expect(stopAfter(0)).toMatchObject({ last: 15, find: null, totals: { runs: 1 } });
+  // The first question comes before seed 18, and the next ones during its walks.
+  expect(stopAfter(0)).toMatchObject({ last: 17, find: null, totals: { runs: 1 } });
   expect(stopAfter(1)).toEqual(stopAfter(0));
 });
 
@@ -99,7 +99,7 @@ test('a walk can hold a write until its rival has got further', () => {
 });
 
 test("the workbench's search walks too, counts each walk, and keeps only the faults that are needed", () => {
-  const { search, steps } = startFaultSearch(parseScenario(LATE_WRITE, 'test'), {}, null, 16);
+  const { search, steps } = startFaultSearch(parseScenario(LATE_WRITE, 'test'), {}, null, 18);
   steps.next();
   expect(search).toMatchObject({ tries: 0, programs: { walks: 1 } });
   runToCompletion(steps);
@@ -110,7 +110,7 @@ test("the workbench's search walks too, counts each walk, and keeps only the fau
 
 test.for([0, 1, 2])('walks find race %i, whose faults are harmless with the fix', { tags: ['full'] }, (i) => {
   const runSeed = makeSeedRunner({ ...SETTINGS, script: raceMistakes()[i]! });
-  const repro = runSeed(16).find?.repro ?? '';
+  const repro = runSeed(18).find?.repro ?? '';
 
   expect(repro).toContain('violates: I-APP');
   expect(runText(repro.replace(/^(options: .*)false/m, '$1true')).violation).toBeNull();
@@ -123,9 +123,10 @@ test('walks inject only the faults that a client allows, and end when no move is
     return [...walk(text).faults.keys()].sort();
   };
 
-  expect(faultsWith([])).toEqual(['block-replies', 'hold-request']);
+  expect(faultsWith([])).toEqual(['block-replies', 'cut-from-servers', 'hold-request']);
   expect(faultsWith(['pause', 'lose-reply'])).toEqual([
     'block-replies',
+    'cut-from-servers',
     'hold-request',
     'lose-reply-client',
     'pause-client',
@@ -142,11 +143,53 @@ test('a walk that looks stuck gets a recovery phase', () => {
   expect(verbsOf(failed?.clicks).at(-1)).toBe('recover');
 });
 
-test('a busy application walks sooner and more often, and a script without programs never does', () => {
+test('a walk pauses a reader until a write that needs no fault', () => {
+  const source = `export async function reader(zk) {
+    for (;;) {
+      await zk.sleep(1000);
+      const first = await zk.get('/').catch(() => null);
+      const askedAt = zk.now;
+      const second = await zk.get('/').catch(() => null);
+      zk.assert(!first || !second || first.text === second.text || zk.now > askedAt + 3000, 'mixed two versions');
+    }
+  }
+  export async function writer(zk) {
+    for (let n = 0; ; n++) await zk.sleep(1730).then(() => zk.set('/', String(n)).catch(() => {}));
+  }`;
+  const clients = [
+    { name: 'reader', run: 'reader', timeout: '4s', faults: ['pause'] },
+    { name: 'writer', run: 'writer', timeout: '4s', faults: [] },
+  ];
+
+  expect(verbsOf(walk(scenarioWith(source, { clients })).failed?.clicks)).toEqual(['pause', 'resume', 'recover']);
+});
+
+test("a walk that restarts a process lasts until the process's previous session has expired", () => {
+  const source = `export async function app(zk) { await zk.create('/app', '', { ephemeral: true }).catch(() => {}); }`;
+  const clients = [{ name: 'app', run: 'app', timeout: '8s', faults: ['crash'] }];
+  const { failed } = walk(scenarioWith(source, { clients, eventually: ['/app exists on all'] }));
+
+  expect(verbsOf(failed?.clicks)).toEqual(['kill', 'start', 'recover']);
+});
+
+test('a client that allows no faults loses its session to a cut, and failing requests lead to a recovery phase', () => {
+  const source = `export async function app(zk) {
+    for (;;) {
+      await zk.measure('sleeps', () => zk.sleep(500));
+      await zk.measure('reads', () => zk.get('/')).catch(() => {});
+    }
+  }`;
+  const { failed } = walk(scenarioWith(source, { clients: [{ name: 'app', run: 'app', timeout: '4s', faults: [] }] }));
+
+  expect(failed?.violation?.kind).toBe('failing');
+  expect(verbsOf(failed?.clicks)).toEqual(['cut', 'mend', 'recover']);
+});
+
+test('a busy application walks more often, and a script without programs never does', () => {
   const seedsOf = (text: string, events: number) =>
     Array.from({ length: 16 }, (_, i) => i + 1).filter((seed) => hasWalks(parseScenario(text, 'test'), seed, events));
 
-  expect(seedsOf(LATE_WRITE, 5000)).toEqual([16]);
+  expect(seedsOf(LATE_WRITE, 5000)).toEqual([2, 10]);
   expect(seedsOf(LATE_WRITE, 30_000)).toEqual([2, 6, 10, 14]);
   expect(seedsOf('{ name: plain, script: [wait: 1s] }', 5000)).toEqual([]);
 });

@@ -5,6 +5,7 @@
  */
 
 import { makeKey, streamOf } from '../../../base/random.ts';
+import { snapshotPrograms } from '../../../ensemble/with-program.ts';
 import type { Scenario } from '../../../scenario/parse-scenario.ts';
 import { runsPrograms } from '../../../scenario/programs/client-programs.ts';
 import { addTally, type Tally } from '../../hunt/observations.ts';
@@ -16,9 +17,8 @@ import { recoverApplication } from '../disturb-application.ts';
 import { collectFindings, summarizeRun, type ContinuedRun } from '../random-continuation.ts';
 import type { StartingPoint } from '../starting-point.ts';
 import { countWalk, drawMove, makeFrontier, offerMoment, type Frontier } from './frontier.ts';
-import type { FinishedWrite } from './moments.ts';
-import { listProbes, type Provocation } from './moves.ts';
-import { finishWalk, firstFork, makeMove, openWalk, type Walk, type WalkOptions } from './walk.ts';
+import { listProbes, NO_FAULT, type Provocation } from './moves.ts';
+import { finishWalk, firstFork, makeMove, openWalk, type Fork, type Walk, type WalkOptions } from './walk.ts';
 
 interface BatchOptions extends Pick<ContinuationOptions, 'properties'> {
   /** The number of events in the seed's random run. */
@@ -36,10 +36,10 @@ export interface WalkBatch {
 }
 
 const STREAM = streamOf('application-walks');
-/** Random runs find most single-fault bugs within 16 seeds, and that many take about as long as a batch. */
-const SCHEDULE = { every: 16, offset: 0 } as const;
-/** A busy application's random runs are long, so fewer of them come before and between its batches. */
-const BUSY_SCHEDULE = { every: 4, offset: 2 } as const;
+/** Walks find most single-fault bugs sooner than random runs do, so they come early. */
+const FIRST_BATCH_SEED = 2;
+/** A busy application's random runs are long, so fewer of them come between its batches. */
+const SEEDS_PER_BATCH = { usual: 8, busy: 4 } as const;
 const BUSY_RUN_EVENTS = 20_000;
 const BATCH_MAX = { walks: 150, probes: 40 } as const;
 /**
@@ -54,8 +54,8 @@ const WALKS_PER_RECOVERY = 8;
 
 /** Whether a batch follows the seed's random run, which had this many events. */
 export function hasWalks({ document }: Scenario, seed: number, events: number): boolean {
-  const { every, offset } = events < BUSY_RUN_EVENTS ? SCHEDULE : BUSY_SCHEDULE;
-  return seed % every === offset && runsPrograms(document);
+  const every = events < BUSY_RUN_EVENTS ? SEEDS_PER_BATCH.usual : SEEDS_PER_BATCH.busy;
+  return seed % every === FIRST_BATCH_SEED && runsPrograms(document);
 }
 
 /** Yields its findings after each walk. Nothing else should keep `start`, so that the batch's memory is freed with it. */
@@ -101,27 +101,39 @@ function* listWalks(
 ): Generator<{ walk: Walk; quietUs: number }> {
   const below = makeRandomInt(makeKey(`application walks ${seed}`), STREAM);
   const usual = new Set<string>();
-  const keyOf = ({ process, site }: FinishedWrite): string => `${process.name} ${site}`;
-  const options: WalkOptions = { properties, below, isUsual: (write) => usual.has(keyOf(write)) };
+  const options: WalkOptions = { properties, below, isUsual: ({ author }) => usual.has(author) };
 
   const { ensemble } = start.simulation;
-  const clean = openWalk(firstFork(start), options);
+  const restorePrograms = snapshotPrograms(ensemble.world);
+  const open = (fork: Fork): Walk => {
+    restorePrograms();
+    return openWalk(fork, options);
+  };
+
+  const clean = open(firstFork(start));
   let quietUs: number = QUIET_US.min;
+  const steps = new Set<string>();
+  const requesters = new Set<string>();
   finishWalk(clean, CLEAN_RUN_US, (moment) => {
-    // An application that takes long to show all of its moments also takes long to react to a fault.
+    offerMoment(frontier, clean, moment);
+    if (moment.kind !== 'call') requesters.add(moment.process.name);
+
+    // An application that takes long to show all of its steps also takes long to react to a fault.
     const elapsedUs = clean.run.world.now - ensemble.world.now;
-    if (offerMoment(frontier, clean, moment)) quietUs = Math.min(Math.max(quietUs, elapsedUs), QUIET_US.max);
+    if (!steps.has(moment.step)) quietUs = Math.min(Math.max(quietUs, elapsedUs), QUIET_US.max);
+    steps.add(moment.step);
     return false;
   });
-  for (const write of clean.writes) if (!write.isRefused) usual.add(keyOf(write));
+  const usualWrites = clean.writes.filter(({ isRefused }) => !isRefused);
+  for (const { author } of usualWrites) usual.add(author);
   yield { walk: clean, quietUs };
 
   const finish = (walk: Walk): void => finishWalk(walk, quietUs, (moment) => offerMoment(frontier, walk, moment));
-  const probes = listProbes(ensemble, [...clean.run.activity.pairs.values()], Math.floor(quietUs / 1000));
-  const provocations: Provocation[] = [];
+  const probes = listProbes(ensemble, [...clean.run.activity.pairs.values()], requesters, Math.floor(quietUs / 1000));
+  const provocations: Provocation[] = [{ move: NO_FAULT, victim: null, writes: usualWrites }];
   while (probes.length > 0 && frontier.walks <= BATCH_MAX.probes) {
     const [probe] = probes.splice(below(probes.length), 1);
-    const walk = openWalk(firstFork(start), options);
+    const walk = open(firstFork(start));
     runThrough(walk.run, ensemble.world.now + 1000 * below(QUIET_US.min / 1000));
     walk.arrivals.length = 0;
     if (probe === undefined || !makeMove(walk, probe.move)) continue;
@@ -135,15 +147,20 @@ function* listWalks(
     const next = drawMove(frontier, provocations, below);
     if (next === null) return;
 
-    const walk = openWalk(next.fork, options);
+    const walk = open(next.fork);
     if (makeMove(walk, next.move)) finish(walk);
     yield { walk, quietUs };
   }
 }
 
 /** A short walk can't judge progress, but it can tell whether a recovery phase is worth its time. */
-function seemsStuck({ run, progressAt }: Walk, quietUs: number): boolean {
+function seemsStuck({ run, progressAt, failedAt }: Walk, quietUs: number): boolean {
   const { ensemble, monitor } = run.simulation;
   const isIdle = progressAt !== null && run.world.now - progressAt > quietUs;
-  return isIdle || monitor.checker.state.rules.some(({ kind, holds }) => kind === 'eventually' && !holds(ensemble));
+  const isFailing = run.world.now - failedAt < quietUs / 2;
+  return (
+    isIdle ||
+    isFailing ||
+    monitor.checker.state.rules.some(({ kind, holds }) => kind === 'eventually' && !holds(ensemble))
+  );
 }

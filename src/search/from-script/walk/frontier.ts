@@ -1,23 +1,22 @@
 /** Keeps a batch's forks, and draws the next fork and move. Rare moments, few faults, and untried moves come first. */
 
+import { incrementTally, type Tally } from '../../hunt/observations.ts';
 import type { RandomInt } from '../../strategies/plan.ts';
 import type { Moment } from './moments.ts';
 import { listMoves, type Move, type Provocation } from './moves.ts';
 import { forkWalk, type Fork, type Walk } from './walk.ts';
 
-interface SiteRecord {
-  forks: number;
-  /** Its first fork with the fewest faults. */
-  plainest: Fork | null;
-  /** Refused writes minus accepted ones. */
-  refusals: number;
+interface BranchRecord {
+  readonly forks: KeptFork[];
+  /** By the move's name. */
+  readonly tries: Tally;
 }
 
 interface MomentRecord {
-  readonly site: SiteRecord;
+  readonly branch: BranchRecord;
   readonly variants: Set<string>;
   /** By the move's name. */
-  readonly tries: Map<string, number>;
+  readonly tries: Tally;
   walks: number;
   /** The number of the last walk that counted. */
   lastWalk: number;
@@ -33,7 +32,9 @@ interface KeptFork {
 }
 
 export interface Frontier {
-  readonly sites: Map<string, SiteRecord>;
+  /** Refused writes minus accepted ones, by site. */
+  readonly refusals: Map<string, number>;
+  readonly branches: Map<string, BranchRecord>;
   readonly moments: Map<string, MomentRecord>;
   readonly forks: KeptFork[];
   /** The number of finished walks. */
@@ -47,14 +48,14 @@ const FORKS_MAX = 400;
 const DRAW_STEPS = 0x4000_0000;
 
 export function makeFrontier(): Frontier {
-  return { sites: new Map(), moments: new Map(), forks: [], walks: 0 };
+  return { refusals: new Map(), branches: new Map(), moments: new Map(), forks: [], walks: 0 };
 }
 
 /** Keeps a fork if the moment has few like it. Returns whether no walk had reached the moment before. */
 export function offerMoment(frontier: Frontier, walk: Walk, moment: Moment): boolean {
   const known = frontier.moments.get(moment.key);
   const record = known ?? {
-    site: siteRecord(frontier, moment.site),
+    branch: branchRecord(frontier, moment.branch),
     variants: new Set(),
     tries: new Map(),
     walks: 0,
@@ -72,37 +73,40 @@ export function offerMoment(frontier: Frontier, walk: Walk, moment: Moment): boo
     record.variants.add(moment.variant);
     record.fewestFaults = Math.min(record.fewestFaults, faults);
 
-    const { site } = record;
-    const fork = forkWalk(walk);
-    site.forks += 1;
-    if (site.plainest === null || faults < countFaults(site.plainest)) site.plainest = fork;
-    frontier.forks.push({ fork, moment, record, untried: null });
+    const kept = { fork: forkWalk(walk), moment, record, untried: null };
+    record.branch.forks.push(kept);
+    frontier.forks.push(kept);
   }
 
   return known === undefined;
 }
 
 export function countWalk(frontier: Frontier, { writes }: Walk): void {
+  const { refusals } = frontier;
   frontier.walks += 1;
-  for (const { site, isRefused } of writes) siteRecord(frontier, site).refusals += isRefused ? 1 : -1;
+  for (const { site, isRefused } of writes) refusals.set(site, (refusals.get(site) ?? 0) + (isRefused ? 1 : -1));
 }
 
 /** Returns null once every move has been tried at every fork. */
 export function drawMove(
-  { forks, walks }: Frontier,
+  { forks, branches, walks, refusals }: Frontier,
   provocations: readonly Provocation[],
   below: RandomInt,
 ): { fork: Fork; move: Move } | null {
-  const listChoices = (among: readonly KeptFork[], share: (kept: KeptFork) => number) =>
-    among.flatMap((kept) => {
-      kept.untried ??= listMoves(kept.fork.simulation.ensemble, kept.moment, provocations);
-      return kept.untried.map((move) => ({ kept, move, chance: chanceOf(kept, move) * share(kept) }));
-    });
+  const listChoices = (kept: KeptFork, share: number, tries: Tally) => {
+    kept.untried ??= listMoves(kept.fork.simulation.ensemble, kept.moment, provocations);
+    return kept.untried.map((move) => ({ kept, move, chance: share * chanceOf(kept, move, tries, refusals) }));
+  };
 
   // Deep walks keep finding rare moments, which would leave the common ones untried, so those get every other walk.
-  const plainest = walks % 2 === 0 ? forks.filter(({ fork, record }) => fork === record.site.plainest) : [];
-  const plainChoices = listChoices(plainest, () => 1);
-  const choices = plainChoices.length > 0 ? plainChoices : listChoices(forks, rarityOf);
+  const plainChoices = (walks % 2 === 0 ? [...branches.values()] : []).flatMap((branch) => {
+    const plain = listPlainForks(branch);
+    return plain.flatMap((kept) => listChoices(kept, 1 / plain.length, branch.tries));
+  });
+  const choices =
+    plainChoices.length > 0
+      ? plainChoices
+      : forks.flatMap((kept) => listChoices(kept, rarityOf(kept), kept.record.tries));
 
   const total = choices.reduce((sum, { chance }) => sum + chance, 0);
   let left = (total * below(DRAW_STEPS)) / DRAW_STEPS;
@@ -110,23 +114,32 @@ export function drawMove(
   if (chosen === undefined) return null;
 
   const { kept, move } = chosen;
-  const { tries } = kept.record;
   kept.untried = kept.untried?.filter((each) => each !== move) ?? null;
-  tries.set(move.name, (tries.get(move.name) ?? 0) + 1);
+  incrementTally(kept.record.tries, move.name);
+  incrementTally(kept.record.branch.tries, move.name);
   return { fork: kept.fork, move };
 }
 
+/**
+ * Returns the forks without a fault under way, or else the one with the fewest faults. A bug may need certain data, so
+ * similar moves shouldn't all meet the same fork.
+ */
+function listPlainForks({ forks }: BranchRecord): KeptFork[] {
+  const calm = forks.filter(({ fork }) => countFaults(fork) === fork.depth);
+  return calm.length > 0 ? calm : forks.toSorted((a, b) => countFaults(a.fork) - countFaults(b.fork)).slice(0, 1);
+}
+
 /** The weight is squared, so that the many unlikely moves together don't outweigh the few likely ones. */
-function chanceOf({ fork, moment, record }: KeptFork, move: Move): number {
-  const { site, tries } = record;
+function chanceOf({ fork, moment }: KeptFork, move: Move, tries: Tally, refusals: Frontier['refusals']): number {
   let weight = move.weight / (1 + countFaults(fork) / 2) / (1 + 4 * (tries.get(move.name) ?? 0));
-  if (site.refusals > 0) weight /= 4;
+  if ((refusals.get(moment.site) ?? 0) > 0) weight /= 4;
   if (moment.process.faults?.length === 0) weight /= 2;
+  if (moment.isInHelper) weight /= 2;
   return weight * weight;
 }
 
-function rarityOf({ record: { site, walks } }: KeptFork): number {
-  return 1 / (site.forks * site.forks * walks);
+function rarityOf({ record: { branch, walks } }: KeptFork): number {
+  return 1 / (branch.forks.length * branch.forks.length * walks);
 }
 
 /** A fault that's still under way counts twice, because a process that's down or cut off can't join a race. */
@@ -134,8 +147,8 @@ function countFaults({ depth, repairs }: Pick<Fork, 'depth' | 'repairs'>): numbe
   return repairs.reduce((sum, { lines }) => sum + lines.length, depth);
 }
 
-function siteRecord({ sites }: Frontier, site: string): SiteRecord {
-  const record = sites.get(site) ?? { forks: 0, plainest: null, refusals: 0 };
-  sites.set(site, record);
+function branchRecord({ branches }: Frontier, branch: string): BranchRecord {
+  const record = branches.get(branch) ?? { forks: [], tries: new Map() };
+  branches.set(branch, record);
   return record;
 }

@@ -10,7 +10,13 @@ import type { ApplicationProcess } from '../application-faults.ts';
 
 export type Moment = {
   readonly process: ApplicationProcess;
+  /** The site without a request's znodes. */
+  readonly step: string;
+  /** Whether the line is Zablab's, and not the application's. */
+  readonly isInHelper: boolean;
   readonly site: string;
+  /** The site, or the key if the program is handling a refusal, which is other code than the usual way there. */
+  readonly branch: string;
   readonly key: string;
   /** Tells apart the same moment in another process, or with data of another shape. */
   readonly variant: string;
@@ -23,12 +29,15 @@ export type Moment = {
 export interface Cause {
   readonly text: string;
   readonly at: number;
-  readonly isError: boolean;
+  /** `refusal`: a server has rejected the request. `error`: any other failure. */
+  readonly kind: 'news' | 'error' | 'refusal';
 }
 
 export interface FinishedWrite {
   readonly process: ApplicationProcess;
   readonly site: string;
+  /** Its process and line. */
+  readonly author: string;
   readonly znodes: readonly string[];
   readonly isRefused: boolean;
 }
@@ -51,10 +60,15 @@ export function readMoment(note: EventNote, source: NoteSource, cause: Cause | u
   if (note.type === 'client-invoked' && !lines.has(note.call)) return null;
 
   // A retry may come long after its error.
-  const reason = cause !== undefined && (cause.isError || now - cause.at <= REACTION_US) ? cause.text : '';
+  const reason = cause !== undefined && (cause.kind !== 'news' || now - cause.at <= REACTION_US) ? cause : null;
+  const ownFiles = Object.keys(process.program?.files ?? {});
+  const isInHelper = !ownFiles.some((file) => lines.get(note.call)?.startsWith(`${file}:`));
   const name = (subject: string, data: string) => {
     const site = siteOf(source, note.call, subject);
-    return { process, site, key: `${site} after ${reason}`, variant: `${process.name} ${shapeOf(data)}` };
+    const key = `${site} after ${reason?.text ?? ''}`;
+    const branch = reason?.kind === 'refusal' ? key : site;
+    const step = note.type === 'call-sent' ? site : siteOf(source, note.call, note.operation.op);
+    return { process, step, isInHelper, site, branch, key, variant: `${process.name} ${shapeOf(data)}` };
   };
 
   // One wrapper's line may send every call, so the message belongs to the site.
@@ -77,19 +91,20 @@ export function readCause(note: EventNote, { lines, now: at }: NoteSource): Caus
   switch (note.type) {
     case 'client-returned': {
       const error = errorOf(note);
-      return { text: `${lines.get(note.call)} ${error}`, at, isError: error !== 'OK' };
+      const failure = note.zxid < 0 ? 'error' : 'refusal';
+      return { text: `${lines.get(note.call)} ${error}`, at, kind: error === 'OK' ? 'news' : failure };
     }
     case 'call-ended': {
       const { outcome } = note;
       const result = 'code' in outcome ? outcome.code : firstWords(outcome.reply);
-      return { text: `${lines.get(note.call)} ${result}`, at, isError: 'code' in outcome };
+      return { text: `${lines.get(note.call)} ${result}`, at, kind: 'code' in outcome ? 'error' : 'news' };
     }
     case 'call-received':
-      return { text: `call ${firstWords(note.message)}`, at, isError: false };
+      return { text: `call ${firstWords(note.message)}`, at, kind: 'news' };
     case 'client-event':
-      return { text: note.event, at, isError: false };
+      return { text: note.event, at, kind: 'news' };
     case 'program-started':
-      return { text: 'start', at, isError: false };
+      return { text: 'start', at, kind: 'news' };
     default:
       return null;
   }
@@ -101,6 +116,7 @@ export function readFinishedWrite(note: EventNote, source: NoteSource): Finished
   return {
     process: source.process,
     site: siteOf(source, note.call, subjectOf(note.operation)),
+    author: `${source.process.name} ${source.lines.get(note.call)}`,
     znodes: listZnodes(note.operation),
     isRefused: errorOf(note) !== 'OK',
   };
@@ -108,7 +124,16 @@ export function readFinishedWrite(note: EventNote, source: NoteSource): Finished
 
 /** Whether the write changes one of these znodes, or its list of children. */
 export function touches(write: FinishedWrite, znodes: readonly string[]): boolean {
-  return write.znodes.some((path) => znodes.includes(path) || znodes.includes(path.slice(0, path.lastIndexOf('/'))));
+  return write.znodes.some((path) => znodes.includes(path) || znodes.includes(parentOf(path)));
+}
+
+/** Also counts their parents and siblings. Znodes under the root have nothing to do with each other. */
+export function touchesFamily(write: FinishedWrite, znodes: readonly string[]): boolean {
+  return touches(write, [...znodes, ...znodes.map(parentOf).filter((parent) => parent !== '')]);
+}
+
+function parentOf(path: string): string {
+  return path.slice(0, path.lastIndexOf('/'));
 }
 
 function siteOf({ process, lines }: NoteSource, call: number, subject: string): string {

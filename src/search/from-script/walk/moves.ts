@@ -14,7 +14,7 @@ import {
   type ApplicationFault,
   type ApplicationProcess,
 } from '../application-faults.ts';
-import { touches, type FinishedWrite, type Moment } from './moments.ts';
+import { touches, touchesFamily, type FinishedWrite, type Moment } from './moments.ts';
 
 export interface Move {
   /** The same at every fork of a moment. */
@@ -24,7 +24,9 @@ export interface Move {
   /** Replaces the first fault if that has no effect. */
   readonly fallback?: ApplicationFault;
   readonly lastsMs: number;
-  /** Ends the faults early, after another process writes one of `znodes`, or without any, writes unusually. */
+  /** When the move has its last effect, if that's after its faults have ended. */
+  readonly lastEffectMs?: number;
+  /** Ends the faults early, after a rival writes one of `znodes` or a sibling, or without any, writes unusually. */
   readonly awaits?: {
     readonly rivalOf: ApplicationProcess;
     readonly znodes: readonly string[];
@@ -33,12 +35,14 @@ export interface Move {
   };
 }
 
-/** A single fault, and the unusual writes that followed it. */
+/** A single fault and the unusual writes that followed it, or `NO_FAULT` and the usual writes. */
 export interface Provocation {
   readonly move: Move;
   readonly victim: ApplicationProcess | null;
   readonly writes: readonly FinishedWrite[];
 }
+
+export const NO_FAULT: Move = { name: 'no fault', weight: 1, faults: [], lastsMs: 0 };
 
 type Weights = Readonly<Record<Moment['kind'], number>>;
 
@@ -48,12 +52,14 @@ const WEIGHTS = {
   replace: { write: 3, call: 3, read: 1 },
   restart: { write: 2, call: 0.5, read: 0.5 },
   loseReply: { write: 4, call: 1, read: 0 },
-  /** These three are for a provoked write to the same znode. */
+  /** These three are for a provoked write to the same znode, or to a sibling. */
   heldPair: { write: 4, call: 0, read: 0 },
   blockedPair: { write: 3, call: 0, read: 0 },
   pausedPair: { write: 0, call: 0, read: 1.5 },
 } satisfies Record<string, Weights>;
 const UNRELATED_PAIR_WEIGHT = 0.2;
+/** With more pairs than this that only write a sibling, each gets less weight. */
+const SIBLING_PAIRS_MAX = 2;
 const LONG_PAIR_SHARE = 0.75;
 const ALL_LAGS_WEIGHT = 2;
 /** A client drops a connection that's silent for two thirds of its session timeout. */
@@ -63,16 +69,24 @@ const AFTER_WRITE_MS = { brief: 5, long: 1500 } as const;
 const RESTART_MS = 200;
 const TAKEOVER_MS = 1000;
 
-/** Returns the single faults whose effects a batch learns first. Each lasts `lastsMs`, or until a session expires. */
+/**
+ * Returns the single faults whose effects a batch learns first. Each lasts `lastsMs`, or until a session expires.
+ * `pairs` exchange calls, and `requesters` make requests to ZooKeeper.
+ */
 export function listProbes(
   ensemble: Ensemble,
   pairs: readonly (readonly [string, string])[],
+  requesters: ReadonlySet<string>,
   lastsMs: number,
 ): Omit<Provocation, 'writes'>[] {
-  const onProcesses = listProcesses(ensemble).flatMap((victim) =>
+  const processes = listProcesses(ensemble);
+  const isFirstOfGroup = (process: ApplicationProcess): boolean =>
+    process.group === undefined || process === processes.find(({ group }) => group === process.group);
+  const onProcesses = processes.flatMap((victim) =>
     [
-      { name: `expire ${victim.name}`, weight: 1, faults: faultsOf(victim, 'expire'), lastsMs: 0 },
+      { name: `expire ${victim.name}`, weight: 1, ...expiry(ensemble, victim, requesters.has(victim.name)) },
       { name: `replace ${victim.name}`, weight: 1, ...replacement(ensemble, victim, lastsMs) },
+      ...(isFirstOfGroup(victim) ? [{ name: `restart ${victim.name}`, weight: 1, ...restart(ensemble, victim) }] : []),
     ].map((move) => ({ move, victim })),
   );
   const onLinks = pairs.map(([a, b]) => ({
@@ -98,7 +112,7 @@ export function listMoves(ensemble: Ensemble, moment: Moment, provocations: read
     make('pauseAndExpire', { ...pause, faults: faultsOf(process, 'pause', 'expire') }),
     make('longPause', { ...pause, lastsMs: longMs }),
     make('replace', replacement(ensemble, process, shortMs)),
-    make('restart', { faults: faultsOf(process, 'crash'), lastsMs: RESTART_MS }),
+    make('restart', restart(ensemble, process)),
     make('loseReply', { faults: lostReply(moment), lastsMs: shortMs }),
   ];
 
@@ -130,13 +144,27 @@ function listPairs(delay: Move, moment: Moment, provocations: readonly Provocati
   const { awaits } = delay;
   const znodes = moment.kind === 'call' ? [] : moment.znodes;
 
-  return provocations.flatMap(({ move, victim, writes }) => {
+  const candidates = provocations.flatMap(({ move, victim, writes }) => {
     const rivals = writes.filter(({ process }) => process.node !== awaits?.rivalOf.node);
     if (rivals.length === 0 || victim?.node === moment.process.node) return [];
 
     const isConflict = rivals.some((write) => touches(write, znodes));
-    const pair = { ...delay, name: `${delay.name} + ${move.name}`, faults: [...delay.faults, ...move.faults] };
-    if (!isConflict) return { ...pair, weight: UNRELATED_PAIR_WEIGHT };
+    return { move, isConflict, isRelated: rivals.some((write) => touchesFamily(write, znodes)) };
+  });
+
+  // Every process may have a znode in one list, and so many pairs would crowd out the other moves.
+  const siblingPairs = candidates.filter(({ isConflict, isRelated }) => isRelated && !isConflict).length;
+  const siblingShare = SIBLING_PAIRS_MAX / Math.max(siblingPairs, SIBLING_PAIRS_MAX);
+
+  return candidates.flatMap(({ move, isConflict, isRelated }) => {
+    const pair = {
+      ...delay,
+      name: `${delay.name} + ${move.name}`,
+      weight: isConflict ? delay.weight : delay.weight * siblingShare,
+      faults: [...delay.faults, ...move.faults],
+    };
+    if (move === NO_FAULT) return isConflict && awaits !== undefined ? { ...pair, awaits: { ...awaits, znodes } } : [];
+    if (!isRelated) return { ...pair, weight: UNRELATED_PAIR_WEIGHT };
     if (awaits === undefined) return pair;
 
     return [
@@ -156,11 +184,26 @@ function faultsOf(process: ApplicationProcess, ...kinds: readonly ClientFaultKin
   return kinds.every((kind) => allowsFault(process, kind)) ? kinds.map((kind) => clientFault(kind, process)) : [];
 }
 
+/** The network can end the session of a process that allows no such fault, which matters only if it uses ZooKeeper. */
+function expiry(
+  ensemble: Ensemble,
+  process: ApplicationProcess,
+  isRequester: boolean,
+): Pick<Move, 'faults' | 'lastsMs'> {
+  if (allowsFault(process, 'expire') || !isRequester) return { faults: faultsOf(process, 'expire'), lastsMs: 0 };
+  return { faults: [cutFault('cut-from-servers', `${process.name} <> all`)], lastsMs: expiryMs(ensemble, [process]) };
+}
+
 /** Kills the process and ends its session, so that another can take over. */
 function replacement(ensemble: Ensemble, process: ApplicationProcess, ms: number): Pick<Move, 'faults' | 'lastsMs'> {
   return allowsFault(process, 'expire')
     ? { faults: faultsOf(process, 'expire', 'crash'), lastsMs: ms }
     : { faults: faultsOf(process, 'crash'), lastsMs: expiryMs(ensemble, [process]) + ms };
+}
+
+/** The process meets its previous session's znodes, which last until that session expires. */
+function restart(ensemble: Ensemble, process: ApplicationProcess): Pick<Move, 'faults' | 'lastsMs' | 'lastEffectMs'> {
+  return { faults: faultsOf(process, 'crash'), lastsMs: RESTART_MS, lastEffectMs: expiryMs(ensemble, [process]) };
 }
 
 function lostReply(moment: Moment): ApplicationFault[] {

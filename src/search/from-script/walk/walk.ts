@@ -17,7 +17,7 @@ import {
   type ContinuationOptions,
 } from '../continuation.ts';
 import type { StartingPoint } from '../starting-point.ts';
-import { readCause, readFinishedWrite, readMoment, touches } from './moments.ts';
+import { readCause, readFinishedWrite, readMoment, touchesFamily } from './moments.ts';
 import type { Cause, FinishedWrite, Moment } from './moments.ts';
 import type { Move } from './moves.ts';
 
@@ -57,6 +57,10 @@ export interface Walk {
   repairs: readonly Repair[];
   depth: number;
   progressAt: number | null;
+  /** When a measured request of this walk last failed. */
+  failedAt: number;
+  /** The walk lasts at least until then. */
+  lastEffectAt: number;
 }
 
 /** A busy application's walk ends after this many events. */
@@ -83,6 +87,8 @@ export function openWalk(fork: Fork, options: WalkOptions): Walk {
     repairs: fork.repairs,
     depth: fork.depth,
     progressAt: fork.progressAt,
+    failedAt: -Infinity,
+    lastEffectAt: 0,
   };
   return walk;
 }
@@ -100,7 +106,7 @@ export function forkWalk({ run, causes, repairs, depth, progressAt }: Walk): For
 }
 
 /** Returns false if the move had no effect. */
-export function makeMove(walk: Walk, { faults, fallback, lastsMs, awaits }: Move): boolean {
+export function makeMove(walk: Walk, { faults, fallback, lastsMs, lastEffectMs = 0, awaits }: Move): boolean {
   const { run } = walk;
   const injected: ApplicationFault[] = [];
   const inject = (fault: ApplicationFault | undefined): boolean => {
@@ -117,6 +123,7 @@ export function makeMove(walk: Walk, { faults, fallback, lastsMs, awaits }: Move
   // The delay ends last, so that what it held back arrives in a working system.
   const lines = injected.toReversed().flatMap((fault) => fault.lines.slice(1));
   walk.repairs = [...walk.repairs, { at: run.world.now + 1000 * lastsMs, lines, awaits }];
+  walk.lastEffectAt = Math.max(walk.lastEffectAt, run.world.now + 1000 * lastEffectMs);
   walk.depth += 1;
   return true;
 }
@@ -132,7 +139,8 @@ export function finishWalk(walk: Walk, quietUs: number, onMoment: (moment: Momen
 
     const { repairs } = walk;
     const [next] = repairs.toSorted((a, b) => a.at - b.at);
-    if (runThrough(run, next?.at ?? end, () => arrivals.length > 0 || walk.repairs !== repairs)) continue;
+    const until = next?.at ?? Math.max(end, walk.lastEffectAt);
+    if (runThrough(run, until, () => arrivals.length > 0 || walk.repairs !== repairs)) continue;
     if (next === undefined) return;
 
     walk.repairs = repairs.filter((each) => each !== next);
@@ -149,6 +157,7 @@ function observe(walk: Walk, { record, now }: World): void {
   const source = { process, lines: walk.run.activity.lines, now };
   for (const note of notesOf(record)) {
     if (note.type === 'measure-ended' && note.error === null) walk.progressAt = now;
+    if (note.type === 'measure-ended' && note.error !== null) walk.failedAt = now;
 
     const moment = readMoment(note, source, walk.causes.get(process.node));
     if (moment !== null) walk.arrivals.push(moment);
@@ -167,7 +176,7 @@ function hastenRepairs(walk: Walk, write: FinishedWrite): void {
   const { below, isUsual } = walk.options;
   const isAwaited = ({ awaits }: Repair): boolean => {
     if (awaits === undefined || awaits.rivalOf.node === write.process.node) return false;
-    return awaits.znodes.length === 0 ? !isUsual(write) : touches(write, awaits.znodes);
+    return awaits.znodes.length === 0 ? !isUsual(write) : touchesFamily(write, awaits.znodes);
   };
   if (!walk.repairs.some(isAwaited)) return;
 
