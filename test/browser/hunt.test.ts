@@ -183,6 +183,8 @@ suite('browser', findChromium(), (chromium) => {
 
       await page.getByRole('button', { name: 'Flexible quorums' }).click();
       await page.getByRole('heading', { name: /Looking for harm…/ }).waitFor();
+      const departure = page.locator('.counterexample.is-harmless', { hasText: 'Caused by your change' });
+      await departure.getByRole('heading', { name: /departs from Zab/ }).waitFor();
       await page.getByRole('button', { name: 'Stop', exact: true }).click();
       await page.getByText(/on 4 servers\. That doesn't show that it's safe/).waitFor();
       await page.getByRole('button', { name: 'Restore my code' }).click();

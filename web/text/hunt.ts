@@ -97,7 +97,7 @@ const fromSeed = (first: number): string => (first === 1 ? '' : `, from seed ${f
 
 export const VERDICT_TEXT = {
   searching: 'Searching…',
-  seekingHarm: 'A server broke a rule. Looking for harm…',
+  seekingHarm: 'Looking for harm…',
   minimizing: 'Minimizing the failing run…',
   sweeping: 'Sweeping…',
   swept: (runs: number, size: number): string => `${formatCount(runs)} of ${pluralize(size, 'run')}`,
@@ -171,7 +171,9 @@ export const HUNT_TEXT = {
   faults: 'Faults that took effect',
   found: 'Counterexamples',
   card: (seed: number): string => `Counterexample from seed ${seed}`,
+  departure: "A step that departs from Zab's specification",
   causedBy: 'Caused by',
+  ownChange: 'your change',
   togetherWith: 'Together with',
   explaining: 'Working out the steps…',
   open: { violation: 'Open at the violation', editor: 'Open in the editor', comparison: 'Compare the runs' },

@@ -224,14 +224,14 @@ function harmSearchLines(found: CounterexampleJson): string[] {
 }
 
 function unexplainedLines(found: CounterexampleJson): string[] {
-  const { property, brokenRule, settingCause, account } = found;
+  const { property, brokenRule, settingCause, account, violatedThere } = found;
   if (property === 'I-APP') return [];
 
   // An account's blame says the same.
   if (settingCause !== undefined) return account === undefined ? [settingCause.text] : [];
   if (property === 'I-SYNC') return [STALE_SYNC_NOTE];
   return [
-    ...(brokenRule === null
+    ...(brokenRule === null || violatedThere === false
       ? []
       : [`The hunt first found a broken rule (${brokenRule}). This harm may have another cause.`]),
     ['No known bug explains it.', ...suspicionsAbout(found)].join(' '),

@@ -44,6 +44,28 @@ test('two acks are durable with four servers but not with five, and each command
   expect((await zablab([...words, five])).out).not.toContain('safe');
 });
 
+const WRITING = `name: writing
+ensemble: { servers: 5 }
+clients: [app]
+script: [until: all serving, { app: create /k 0, async: true }, workload: { clients: app, do: set /k x, rate: 5/s }, wait: 2s]`;
+
+test('a change that commits nothing is named under the verdict, although no check fails', async () => {
+  const never = save('never.mjs', 'export const commits = () => false;');
+  const { out } = await zablab(['run', save('a.yaml', WRITING), '--bug', never, '--against', 'original']);
+  expect(out.split('\n')[1]).toMatch(/^With your change, .*throughput falls to zero\.$/);
+});
+
+test("a measurement's command checks durability if its run violates that", async () => {
+  const { out } = await zablab(['run', save('a.yaml', WRITING), ...twoAcks(), '--against', 'original', '--json']);
+  const { measurements } = changeJson.parse(JSON.parse(out));
+  expect(measurements[0]?.command).toContain('--invariant I-DUR');
+});
+
+test('a typo in "original" gets a suggestion', async () => {
+  const { err } = await zablab(['run', 'basics/first-steps', '--against', 'orignal']);
+  expect(err).toContain('Did you mean original?');
+});
+
 test('explain says where the runs diverge, even if both pass', async () => {
   const five = save(
     '5.yaml',

@@ -6,9 +6,10 @@ import type { ReactElement } from 'react';
 import { findMutation } from '../../../src/mutations/catalog.ts';
 import { isHarmful } from '../../../src/mutations/mutation.ts';
 import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
-import { harmHeading } from '../../../src/search/hunt/refinement-text.ts';
+import { harmHeading, isOwnDeparture } from '../../../src/search/hunt/refinement-text.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { addressOf } from '../../store/route.ts';
+import { CHANGE_ID } from '../../text/change.ts';
 import { causeNote, foundAfterText, HUNT_TEXT, refinementText } from '../../text/hunt.ts';
 import { StepStrip } from '../bugs/StepStrip.tsx';
 import { bugTitle } from './bug-title.ts';
@@ -28,11 +29,13 @@ export function Counterexample({
   const { found, refined, progress, explained } = card;
   const { property, mutation, mutations, seed, repro } = refined;
   const explanation = explained?.explanation;
-  const title = explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined]);
+  const isDeparture = isOwnDeparture(refined);
+  const harm = explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined]);
+  const title = isDeparture ? HUNT_TEXT.departure : harm;
   const text = withTitle(repro, title);
 
   return (
-    <li className="hunt-card counterexample" aria-label={HUNT_TEXT.card(seed)}>
+    <li className={`hunt-card counterexample${isDeparture ? ' is-harmless' : ''}`} aria-label={HUNT_TEXT.card(seed)}>
       <div>
         <h2>{title}</h2>
         {mutations.map((id, i) => (
@@ -66,6 +69,6 @@ function BugName({ id }: { readonly id: string }): ReactElement {
   return mutation !== null && isHarmful(mutation) ? (
     <a href={addressOf('bug', id)}>{bugTitle(id)}</a>
   ) : (
-    <span>{id}</span>
+    <span>{id.startsWith(`${CHANGE_ID}@`) ? HUNT_TEXT.ownChange : id}</span>
   );
 }

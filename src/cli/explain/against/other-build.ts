@@ -9,10 +9,11 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { z } from 'zod';
-import { escapeControlChars } from '../../../base/text.ts';
+import { closestMatch, escapeControlChars } from '../../../base/text.ts';
 import { predates } from '../../../base/version.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { EXIT_CODE } from '../../io/exit-code.ts';
+import { ORIGINAL } from '../../io/original.ts';
 import { listRunArguments, type RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
 
@@ -104,8 +105,9 @@ const OLDEST_COMPARABLE = '0.13.0';
 export async function prepareOtherBuild(folder: string): Promise<string> {
   const launcher = join(resolve(folder), 'src', 'cli', 'zablab.mjs');
   if (!existsSync(launcher)) {
+    const hint = closestMatch(folder, [ORIGINAL]) === null ? '' : ` Did you mean ${ORIGINAL}?`;
     throw againstError(
-      `"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`,
+      `"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.${hint}`,
     );
   }
 

@@ -100,7 +100,12 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
       file,
       values: example.values,
       ...row,
-      command: formatOpeningCommand(file, example, row.verdict, row.name === DURABILITY ? checked : comparison),
+      command: formatOpeningCommand(
+        file,
+        example,
+        row.verdict,
+        needsDurability(example, row.name) ? checked : comparison,
+      ),
     });
 
     for (const setting of pairBySetting(file, original, changed.runs)) {
@@ -131,6 +136,11 @@ function withDurability(comparison: Comparison, { text }: ScenarioInput): Compar
   if (flags.invariant !== undefined || own.includes(DURABILITY)) return comparison;
 
   return { ...comparison, flags: { ...flags, invariant: [...own, DURABILITY] } };
+}
+
+/** Without that check, the command that opens a run would say that it violates nothing. */
+function needsDurability({ violated }: SideRun, name: string): boolean {
+  return name === DURABILITY || violated.includes(DURABILITY);
 }
 
 /** Returns null after Ctrl-C. Throws InputError. */

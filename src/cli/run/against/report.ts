@@ -37,7 +37,11 @@ export function formatChange(json: ChangeJson, { colors }: Terminal): CommandRes
   const paint = json.ok ? colors.bold : colors.red;
   return {
     json,
-    answer: `${paint(describeVerdict(json))}\n`,
+    answer: [
+      paint(describeVerdict(json)),
+      ...listStandstills(json, hasSeveralFiles).map((line) => colors.red(line)),
+      '',
+    ].join('\n'),
     rest: ['', ...(rows.length === 0 ? [] : table), ...listNotes(json, moved.length), ''].join('\n'),
   };
 }
@@ -64,6 +68,16 @@ function describeVerdict({ checks, measurements, runs, differed, stillFailing, c
   const both = stillFailing === 0 ? 'both pass' : 'fail the same checks';
   const exception = measurements.some(hasMoved) ? ', except by their measurements' : '';
   return `Your change and the original ${both}, so these runs can't tell them apart${exception}.`;
+}
+
+/** A script without expectations passes even if the change serves nobody. */
+function listStandstills({ measurements }: ChangeJson, namesFile: boolean): string[] {
+  return measurements
+    .filter(
+      ({ unit, original, changed }) =>
+        unit === 'per-second' && original.lowest.value !== 0 && changed.highest.value === 0,
+    )
+    .map((row) => `With your change, ${escapeControlChars(describeSubject(row, namesFile))} falls to zero.`);
 }
 
 function hasMoved({ verdict }: MeasurementJson): boolean {
