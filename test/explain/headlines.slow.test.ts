@@ -2,9 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
-import { logView } from '../../src/ensemble/views.ts';
+import { logView, nodeOfSid } from '../../src/ensemble/views.ts';
 import { measureRun } from '../../src/experiment/outcome.ts';
-import { nodeOfSid } from '../../src/explain/steps/evidence.ts';
 import { MISSING_TXN_LABEL, violationLabels } from '../../src/explain/steps/headlines.ts';
 import { describeViolation } from '../../src/properties/catalog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';

@@ -165,6 +165,13 @@ test('Inspect lists the settings that a restart has changed', () => {
   expect(shown(1)).not.toContain('Changed settings');
 });
 
+test("Inspect doesn't take a new server for the removed one whose ID it has", () => {
+  const { ensemble } = play(['remove: s1', 'add: { server: s9, id: 1 }', 'until: s9 serving']);
+  const shown = JSON.stringify(serverDetails(ensemble, 2, makeNameLookup(ensemble)));
+  expect(shown).toContain('{"kind":"server","node":4}');
+  expect(shown).not.toContain('{"kind":"server","node":0}');
+});
+
 const OLD_FOLLOWER = 'preset: 3.5.4\nclients: [{ name: app, servers: s3 }]';
 const DOWNGRADE = ['restart: { server: s1, to: 3.4.13 }', 'until: all serving'];
 

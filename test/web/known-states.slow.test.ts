@@ -46,6 +46,25 @@ test('a card says when its server has compared its vote with one from an earlier
 
   expect(cardOf(playTo(play(WITHOUT_FOLLOWERS), 9), 0)).toBe('votes for itself: s3’s vote is old');
   expect(cardOf(playTo(play([[4, { kill: 's3' }]]), 4.1), 0)).toBe('votes for s2: ID 2 > 1');
+
+  // The loser has joined the next epoch since, but that isn't why it lost.
+  const straggler = play(
+    [
+      [4, { kill: 's5' }],
+      [4.1, { pause: 's1' }],
+    ],
+    5,
+  );
+  expect(cardOf(playTo(straggler, 6), 0)).toMatch(/^votes for s4: ID 4 > \d$/);
+
+  // A new server has only the ID of the one that it replaces, and not its epoch.
+  const replaced = play([
+    [4, { kill: ['s1', 's2'] }],
+    [4, { remove: 's3' }],
+    [5, { add: { server: 's9', id: '3' } }],
+    [6, { start: 's1' }],
+  ]);
+  expect(cardOf(playTo(replaced, 6.05), 0)).toBe('votes for itself: epoch 1 > 0');
 });
 
 test('a follower that can reach its new leader isn’t said to wait for TCP', () => {

@@ -3,8 +3,9 @@
  * failed connection did.
  */
 
+import { nodeOfSid } from '../../ensemble/views.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
+import type { ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote } from './history.ts';
 
 export function causeSteps(evidence: ViolationEvidence): StepCandidate[] {

@@ -5,10 +5,11 @@
 
 import { pluralize } from '../../base/english.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
+import { nodeOfSid } from '../../ensemble/views.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { VoteOperands } from '../../zookeeper/zab/note.ts';
 import { subjectAndVerb, stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
+import type { ViolationEvidence } from './evidence.ts';
 import { endOfLeaving, notesOfType, latestNote, type RecordedNoteOf, type RunHistory } from './history.ts';
 import { findStuckWinner } from './liveness-steps.ts';
 

@@ -8,7 +8,7 @@ import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';
-import { isServer } from '../../ensemble/views.ts';
+import { isServer, nodeOfSid } from '../../ensemble/views.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { listLostTxns } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
@@ -149,10 +149,6 @@ function withSessionOwners(names: NameLookup, history: RunHistory): NameLookup {
 /** Returns the node of the simulated client that opened the session, or null. */
 export function clientOfSession(history: RunHistory, session: string): number | null {
   return notesOfType(history, 'client-session').find(({ note }) => note.session === session)?.node ?? null;
-}
-
-export function nodeOfSid({ servers }: Ensemble, sid: number): number {
-  return servers.findLast((each) => each.sid === sid)?.node ?? -1;
 }
 
 export function unique<T>(items: readonly T[]): T[] {

@@ -2,12 +2,12 @@
 
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { epochOf } from '../../base/zxid.ts';
-import { currentServers, serverView, type ServerView } from '../../ensemble/views.ts';
+import { currentServers, nodeOfSid, serverView, type ServerView } from '../../ensemble/views.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { stepPosition, STEP_WEIGHTS, subjectAndVerb, type StepCandidate } from './candidate.ts';
-import { listStuckProposals, nodeOfSid, type ViolationEvidence } from './evidence.ts';
+import { listStuckProposals, type ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType } from './history.ts';
 
 /** Returns the server that hasn't joined the leader because it has won an election itself. */

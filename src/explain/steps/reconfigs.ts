@@ -1,8 +1,9 @@
 /** Says what a reconfiguration does to the ensemble's members. */
 
 import { joinWithAnd } from '../../base/english.ts';
+import { nodeOfSid } from '../../ensemble/views.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
-import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
+import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 
 interface MemberChange {

@@ -1,8 +1,9 @@
 /** The step for a server that comes back from a crash with less than it had acked. */
 
 import type { Zxid } from '../../base/zxid.ts';
+import { nodeOfSid } from '../../ensemble/views.ts';
 import { stepPosition, STEP_WEIGHTS, subjectAndVerb, type StepCandidate } from './candidate.ts';
-import { nodeOfSid, unique, type ViolationEvidence } from './evidence.ts';
+import { unique, type ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 
 interface ShortRecovery {

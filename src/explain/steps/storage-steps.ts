@@ -2,10 +2,11 @@
 
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { counterOf } from '../../base/zxid.ts';
+import { nodeOfSid } from '../../ensemble/views.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { stepPosition, STEP_WEIGHTS, zxidRangeText, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
-import { nodeOfSid, unique, type ViolationEvidence } from './evidence.ts';
+import { unique, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 
 /** Invariants about what a server has on disk or in memory, as opposed to what it tells clients. */

@@ -9,7 +9,7 @@ import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { specOfServer } from '../../ensemble/server-program.ts';
-import { logView, findServer, serverView } from '../../ensemble/views.ts';
+import { logView, findServer, nodeOfSid, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
@@ -110,7 +110,7 @@ function roleRows(ensemble: Ensemble, handle: ServerHandle, names: NameLookup): 
         ? WORDS.leaderStage(peek(parts, handle.refs.leader).stage)
         : WORDS.learnerStage(learner.stage);
 
-  const leader = ensemble.servers.find(({ sid }) => sid === learner.leader);
+  const leader = findServer(ensemble, nodeOfSid(ensemble, learner.leader));
   const isPaused = processStateOf(ensemble.world, handle.node) === 'paused';
   const follows = state === 'FOLLOWING' || state === 'OBSERVING';
   return [
@@ -227,7 +227,7 @@ function learnerRow(
   names: NameLookup,
 ): DetailRow {
   const name = sid === 0 ? WORDS.nobody : names.server(sid);
-  const node = ensemble.servers.find((server) => server.sid === sid)?.node ?? -1;
+  const node = nodeOfSid(ensemble, sid);
   const isBelief = stage === 'main' && node !== -1 && !isFollowing(ensemble, node, leader);
   const text = isBelief ? WORDS.believed(WORDS.handlerStage(stage)) : WORDS.handlerStage(stage);
   return detailRow(`learner ${key}`, name, [detailValue(text, node === -1 ? null : { kind: 'server', node })]);

@@ -6,7 +6,7 @@
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { processStatus, currentServers, serverContextOf } from '../../ensemble/views.ts';
+import { findServer, nodeOfSid, processStatus, currentServers, serverContextOf } from '../../ensemble/views.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { mayLead } from '../../zookeeper/zab/quorum-verifier.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
@@ -38,7 +38,7 @@ export interface VoteComparison {
   readonly isByOrder: boolean;
   /** What gave that other result. */
   readonly overriddenBy?: VoteOverride;
-  /** Whether the losing vote is from before its candidate's present epoch, as a new connection can bring. */
+  /** Whether a vote lost by an epoch that its candidate has left behind. A new connection can bring such a vote. */
   readonly isLoserOld: boolean;
   /** Whether the server is still looking and still holds the vote that came out of this comparison. */
   readonly isCurrent: boolean;
@@ -120,16 +120,18 @@ function findOverride(
   return hasOwnVoteOrder ? 'own-code' : 'bug';
 }
 
+function isOldVote(ensemble: Ensemble, { leader, peerEpoch }: Vote): boolean {
+  const candidate = findServer(ensemble, nodeOfSid(ensemble, leader));
+  return candidate !== undefined && peek(ensemble.world.parts, candidate.refs.peer).currentEpoch > peerEpoch;
+}
+
 function comparisonsUpTo(
-  { world, servers }: Ensemble,
+  ensemble: Ensemble,
   votes: readonly VoteEvent[],
   ballots: readonly VoteTally[],
   names: NameLookup,
 ): VoteComparison[] {
-  const isOld = ({ leader, peerEpoch }: Vote): boolean =>
-    servers.some(({ sid, refs }) => sid === leader && peek(world.parts, refs.peer).currentEpoch > peerEpoch);
-
-  const end = countUpToEvent(votes, world.events);
+  const end = countUpToEvent(votes, ensemble.world.events);
   const comparisons: VoteComparison[] = [];
   /** Servers whose earlier comparisons belong to a past round, and servers whose vote has changed since. */
   const past = new Set<number>();
@@ -161,7 +163,7 @@ function comparisonsUpTo(
         isAdopted,
         field: mine.peerEpoch !== theirs.peerEpoch ? 'epoch' : mine.zxid !== theirs.zxid ? 'zxid' : 'sid',
         isByOrder: voteBeats(theirs, mine) === isAdopted,
-        isLoserOld: isOld(isAdopted ? mine : theirs),
+        isLoserOld: mine.peerEpoch !== theirs.peerEpoch && isOldVote(ensemble, isAdopted ? mine : theirs),
         isCurrent: !changed.has(node) && ballots.some((ballot) => ballot.node === node),
       });
       if (isAdopted) changed.add(node);
