@@ -59,7 +59,7 @@ test.for([
   ['a cut that begins after the packet is stuck', 13, [0]],
   ["a cut that blocks TCP's acks, and a later one", 46, [1]],
   ['a lossy link beside a slow disk', 28, [2]],
-  ['a stall that heartbeats pass', 19, [0, 2]],
+  ['a stall that heartbeats pass', 19, [2]],
   ["a client's own pause beside a slow disk", 37, [0, 1]],
   ['a cut after the ack went missing', 59, [0, 2]],
   ['a dropped ack beside a slow disk', 82, [0, 1]],
@@ -73,6 +73,15 @@ test.for([
 
   expect([...new Set(blames.map(({ fault }) => fault))].sort((a, b) => a - b)).toEqual(expected);
   expect(listUnneeded(plan, blames)).toEqual([]);
+});
+
+test.for([
+  ['after an earlier crash', ['kill: s3', 'start: s3', 'remove: s3']],
+  ['beside a slow link', ['link: { from: s1, to: s3, latency: 80ms }', 'wait: 1ms', 'remove: s3']],
+] as const)('a destroyed server is blamed for its silence %s', ([, lines]) => {
+  const faults = lines.map((line, i) => ({ atMs: 3000 + 2000 * i, line }));
+  const blames = listBlames({ seed: 1, servers: 3, faults }).filter(({ effect }) => effect.at > 7e6);
+  expect([...new Set(blames.map(({ fault }) => fault))]).toEqual([2]);
 });
 
 // Where two faults each suffice, the record names the one that held the packet, and a replay may not need it.

@@ -3,7 +3,7 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { findServer } from '../../ensemble/views.ts';
+import { findServer, nodeOfSid } from '../../ensemble/views.ts';
 import { clockOf } from '../../kernel/node-index.ts';
 import { connectTimeoutMs, readTimeoutMs } from '../../zookeeper/client/client-cnxn.ts';
 import type { HandlerCloseReason, LeaveReason } from '../../zookeeper/zab/note.ts';
@@ -155,10 +155,6 @@ function syncLimitMs({ spec: { zoo } }: Ensemble): number {
   return zoo.syncLimit * zoo.tickTimeMs;
 }
 
-function nodeOfSid({ servers }: Ensemble, sid: number): number {
-  return servers.findLast((server) => server.sid === sid)?.node ?? -1;
-}
-
 /** Returns the node that a server follows, or its own if it leads; -1 while it's looking. */
 function findLeader(ensemble: Ensemble, node: number): number {
   const server = findServer(ensemble, node);
@@ -173,12 +169,15 @@ function explainBlockage({ ensemble, evidence }: Moment, wait: Wait): readonly H
   const ends = [wait.listener, wait.peer];
   if (ends.includes(-1) || wait.listener === wait.peer) return [];
 
-  const blocker = findBlocker(ensemble.world, evidence, wait);
-  if (blocker !== undefined) return [blocker];
-
   const isEarlier = ({ at, node, peer }: Timeout): boolean =>
     at >= wait.sinceUs && ends.includes(node) && ends.includes(peer);
-  return evidence.timeouts.findLast(isEarlier)?.holders ?? [];
+  const earlier = evidence.timeouts.findLast(isEarlier)?.holders ?? [];
+  const blocker = findBlocker(ensemble.world, evidence, wait);
+  if (blocker === undefined) return earlier;
+
+  // A later fault found a session's heartbeats held up already.
+  const wasHeld = wait.awaits === 'heartbeat' && earlier.some(({ event }) => event < blocker.event);
+  return wasHeld ? earlier : [blocker];
 }
 
 function explainSlowness({ ensemble, evidence }: Moment, wait: Wait): readonly Holder[] {

@@ -28,6 +28,13 @@ const OVERDUE_SHARES = { packet: LASTING_SHARE, heartbeat: LASTING_SHARE, ack: 0
 
 /** Returns the fault that held a packet between the two nodes, or that kept one of them from running. */
 export function findBlocker(world: World, evidence: CauseEvidence, wait: Wait): Holder | undefined {
+  // A destroyed server never answers again, but it leaves no obstacle.
+  const removal = evidence.faultSnapshots.find(({ action }) => action?.type === 'remove' && action.node === wait.peer);
+  if (removal !== undefined && hasLasted(removal.at, wait)) {
+    const isEarlier = ({ severity, event }: Obstacle): boolean => severity === 'total' && event < removal.event;
+    return findObstacle(evidence.faultSnapshots, wait, isEarlier) ?? { event: removal.event, nodes: [wait.peer] };
+  }
+
   const links = listConnections(world, wait);
   const overdue = findAwaitedPacket(world, links, wait);
   const holder = overdue && findPacketHolder(world, evidence, overdue, wait);
@@ -36,7 +43,12 @@ export function findBlocker(world: World, evidence: CauseEvidence, wait: Wait): 
   const isOpen = wait.awaits !== 'heartbeat' && links.some((link) => findPeerEnd(link, wait) === 'open');
   const isStop = ({ severity, source }: Obstacle): boolean => severity === 'total' && (source === 'fault' || !isOpen);
   const stop = findObstacle(evidence.faultSnapshots, wait, isStop);
-  return holder ?? findDrop(evidence, wait) ?? stop ?? findProcessEnd(evidence, links, wait);
+  const blocker = holder ?? findDrop(evidence, wait) ?? stop;
+  return blocker ?? (removal === undefined ? findProcessEnd(evidence, links, wait) : undefined);
+}
+
+function hasLasted(beganUs: number, { sinceUs, untilUs }: Wait): boolean {
+  return untilUs - beganUs >= (untilUs - sinceUs) * LASTING_SHARE;
 }
 
 /**
@@ -53,10 +65,14 @@ function findProcessEnd(
   const isEnd = ({ kind, nodes }: Obstacle): boolean => (kind === 'off' || kind === 'down') && nodes[0] === wait.peer;
   const last = faultSnapshots.findLastIndex(({ obstacles }) => obstacles.some(isEnd));
   const end = faultSnapshots[last]?.obstacles.find(isEnd);
-  if (links.length === 0) return (faultSnapshots[last + 1]?.at ?? Infinity) >= wait.sinceUs ? end : undefined;
+  const endedUs = faultSnapshots[last + 1]?.at ?? Infinity;
+
+  // A machine that's still off has closed nothing, so the listener has just hung up by itself.
+  const isSilent = end?.kind === 'off' && endedUs === Infinity;
+  if (links.length === 0 && !isSilent) return endedUs >= wait.sinceUs ? end : undefined;
 
   const beganUs = faultSnapshots.find(({ event }) => event === end?.event)?.at ?? Infinity;
-  return wait.untilUs - beganUs >= (wait.untilUs - wait.sinceUs) * LASTING_SHARE ? end : undefined;
+  return hasLasted(beganUs, wait) ? end : undefined;
 }
 
 /** Returns the fault that slows the peer's own work. It matters only if nothing has blocked the way to that peer. */
