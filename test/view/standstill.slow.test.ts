@@ -41,6 +41,11 @@ test('a leader whose log is stalled stays in office, and commits nothing', () =>
   );
 });
 
+test('a server without followers needs no acks, and one whose followers are stalled too gets none', () => {
+  expect(explain('ensemble: { servers: 1 }', stall('s1'))).toBe("s1 can't log writes.");
+  expect(explain('', stall('all'))).toMatch(/ s3 can't log, so a write gets no acks\.$/);
+});
+
 test.for([
   ['a stall that leaves a quorum of disks', '', [stall('s3')]],
   ['a stall that has ended', '', ['cut: s1 <> s3', 'stall: { server: s3, thread: SyncThread, for: 1s }']],
