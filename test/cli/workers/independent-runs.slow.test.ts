@@ -54,8 +54,7 @@ test.for([
     return { events: result.events, coverage: [...result.coverage], find };
   };
 
-  // Seed 2 has a batch of walks, which takes as long as many other seeds.
-  const seeds = sampleOf([1, 3, 4, 5], 2);
+  const seeds = sampleOf([1, 2, 3, 4], 2);
   const inOrder = new Map(seeds.map((seed) => [seed, summarize(seed)]));
 
   let otherSeed = 100;

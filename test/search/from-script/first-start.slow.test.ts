@@ -40,7 +40,7 @@ test("extra runs find a first start that isn't atomic, and each seed keeps its o
   expect(now.find(({ find }) => find !== null)?.find?.repro).toContain('violates: I-APP');
   expect(before.flatMap(({ find }) => find ?? [])).toEqual([]);
   // The events of walks count, too.
-  const eventsOf = (runs: typeof now) => runs.filter(({ seed }) => seed % 8 !== 2).map(({ result }) => result.events);
+  const eventsOf = (runs: typeof now) => runs.filter(({ seed }) => seed % 8 > 0).map(({ result }) => result.events);
   expect(eventsOf(now)).toEqual(eventsOf(before));
 });
 

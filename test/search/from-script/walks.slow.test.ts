@@ -26,7 +26,7 @@ const startOf = (text: string) => playScript(parseScenario(text, 'test'), {});
 const verbsOf = (clicks: readonly object[] = []) => clicks.map((click) => Object.keys(click)[1]);
 
 function walk(text: string) {
-  const walks = walkApplication(startOf(text), 18, { properties: [], runEvents: 0 });
+  const walks = walkApplication(startOf(text), 16, { properties: [], runEvents: 0 });
   for (let step = walks.next(); ; step = walks.next()) if (step.done === true) return step.value;
 }
 
@@ -53,20 +53,20 @@ const LATE_WRITE = scenarioWith(
 
 test('a walk holds a write until a provoked write has overtaken it, and its seed repeats it in any runner', () => {
   const runSeed = makeSeedRunner({ ...SETTINGS, script: LATE_WRITE });
-  const { find } = runSeed(18);
+  const { find } = runSeed(16);
 
   expect(find?.repro).toMatch(/hold: .*reporter[^]*cut: .*monitor <> reporter[^]*release: [^]*recover: all/);
-  expect(runSeed(18).find).toEqual(find);
-  expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(18).find).toBeNull();
+  expect(runSeed(16).find).toEqual(find);
+  expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(16).find).toBeNull();
 });
 
 test('a chunk that has to stop finishes its first seed, and counts no seed whose walks were cut short', () => {
-  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 17, last: 19 };
+  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 15, last: 17 };
   const stopAfter = (answers: number) =>
     runChunk(task, { now: () => 0, supervise: (run) => run(), shouldStop: () => answers-- <= 0 });
 
-  // The first question comes before seed 18, and the next ones during its walks.
-  expect(stopAfter(0)).toMatchObject({ last: 17, find: null, totals: { runs: 1 } });
+  // The first question comes before seed 16, and the next ones during its walks.
+  expect(stopAfter(0)).toMatchObject({ last: 15, find: null, totals: { runs: 1 } });
   expect(stopAfter(1)).toEqual(stopAfter(0));
 });
 
@@ -99,7 +99,7 @@ test('a walk can hold a write until its rival has got further', () => {
 });
 
 test("the workbench's search walks too, counts each walk, and keeps only the faults that are needed", () => {
-  const { search, steps } = startFaultSearch(parseScenario(LATE_WRITE, 'test'), {}, null, 18);
+  const { search, steps } = startFaultSearch(parseScenario(LATE_WRITE, 'test'), {}, null, 16);
   steps.next();
   expect(search).toMatchObject({ tries: 0, programs: { walks: 1 } });
   runToCompletion(steps);
@@ -110,7 +110,7 @@ test("the workbench's search walks too, counts each walk, and keeps only the fau
 
 test.for([0, 1, 2])('walks find race %i, whose faults are harmless with the fix', { tags: ['full'] }, (i) => {
   const runSeed = makeSeedRunner({ ...SETTINGS, script: raceMistakes()[i]! });
-  const repro = runSeed(18).find?.repro ?? '';
+  const repro = runSeed(16).find?.repro ?? '';
 
   expect(repro).toContain('violates: I-APP');
   expect(runText(repro.replace(/^(options: .*)false/m, '$1true')).violation).toBeNull();
@@ -189,7 +189,7 @@ test('a busy application walks more often, and a script without programs never d
   const seedsOf = (text: string, events: number) =>
     Array.from({ length: 16 }, (_, i) => i + 1).filter((seed) => hasWalks(parseScenario(text, 'test'), seed, events));
 
-  expect(seedsOf(LATE_WRITE, 5000)).toEqual([2, 10]);
+  expect(seedsOf(LATE_WRITE, 5000)).toEqual([8, 16]);
   expect(seedsOf(LATE_WRITE, 30_000)).toEqual([2, 6, 10, 14]);
   expect(seedsOf('{ name: plain, script: [wait: 1s] }', 5000)).toEqual([]);
 });

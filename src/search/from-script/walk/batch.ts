@@ -36,10 +36,10 @@ export interface WalkBatch {
 }
 
 const STREAM = streamOf('application-walks');
-/** Walks find most single-fault bugs sooner than random runs do, so they come early. */
-const FIRST_BATCH_SEED = 2;
-/** A busy application's random runs are long, so fewer of them come between its batches. */
-const SEEDS_PER_BATCH = { usual: 8, busy: 4 } as const;
+/** Eight random runs find the simplest bugs, and take less time than a batch. */
+const SCHEDULE = { every: 8, offset: 0 } as const;
+/** A busy application's random runs are long, so fewer of them come before and between its batches. */
+const BUSY_SCHEDULE = { every: 4, offset: 2 } as const;
 const BUSY_RUN_EVENTS = 20_000;
 const BATCH_MAX = { walks: 150, probes: 40 } as const;
 /**
@@ -54,8 +54,8 @@ const WALKS_PER_RECOVERY = 8;
 
 /** Whether a batch follows the seed's random run, which had this many events. */
 export function hasWalks({ document }: Scenario, seed: number, events: number): boolean {
-  const every = events < BUSY_RUN_EVENTS ? SEEDS_PER_BATCH.usual : SEEDS_PER_BATCH.busy;
-  return seed % every === FIRST_BATCH_SEED && runsPrograms(document);
+  const { every, offset } = events < BUSY_RUN_EVENTS ? SCHEDULE : BUSY_SCHEDULE;
+  return seed % every === offset && runsPrograms(document);
 }
 
 /** Yields its findings after each walk. Nothing else should keep `start`, so that the batch's memory is freed with it. */
