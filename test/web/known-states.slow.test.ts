@@ -5,9 +5,10 @@ import { listMissingVotes } from '../../src/view/live/missing-votes.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { voteWordings } from '../../web/text/election.ts';
 import { stepText } from '../../web/text/steps.ts';
+import { allCauses } from '../../web/worker/causes.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
-import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { openLive, playTo } from './live-run.ts';
 import { NOTHING } from './moment.ts';
 
@@ -114,4 +115,16 @@ test('writes are no longer stuck once no client tries to write', () => {
 
   playTo(session, 6, { kill: 's1' });
   expect(captionAt(session, 6.2)).not.toContain('stuck');
+});
+
+test('a leader whose disk fails steps down because of that disk, and hasn’t lost its quorum', () => {
+  const session = playTo(play([[3, { disk: { server: 's3', full: true } }]]), 8);
+  const { event } = activeBranch(session).eventLog.entries.find(({ notes }) =>
+    notes.some((note) => note.type === 'left-role' && note.why === 'processor-failed'),
+  )!;
+
+  expect(allCauses(session, event).filter(({ isDecisive }) => isDecisive)).toMatchObject([{ at: 3_000_000 }]);
+
+  goTo(session, event);
+  expect(statusCaptions(frameAt(session, NOTHING))[0].text).toContain('s3 no longer leads, but nobody has noticed');
 });

@@ -174,6 +174,7 @@ const LEADER_LOSSES = {
   down: 'is down',
   destroyed: 'is gone for good',
   paused: 'is paused',
+  'stepped-down': 'no longer leads',
   'no-quorum': 'has lost its quorum',
 } as const;
 

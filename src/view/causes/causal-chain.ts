@@ -103,10 +103,14 @@ function directCause(
   return input?.type !== 'timeout' || isFollowUp ? cause : 0;
 }
 
-function classifyOrigin({ actor, input }: TraceEvent): ChainOrigin {
+function classifyOrigin({ actor, input, notes }: TraceEvent): ChainOrigin {
   if (actor === 'driver') return 'script';
   if (actor === 'input') return input?.type.startsWith('tcp-') === true ? 'client' : 'person';
-  return input?.type === 'closed' ? 'connection' : input?.type === 'timeout' ? 'timer' : 'earlier';
+  if (input?.type === 'closed') return 'connection';
+
+  // A leader's tick only notices a reason to step down.
+  const isRoutine = input?.type === 'timeout' && !notes.some(({ type }) => type === 'left-role');
+  return isRoutine ? 'timer' : 'earlier';
 }
 
 /** Describes a chain, oldest first and without the event that it explains. */

@@ -45,18 +45,6 @@ export function proveTimeout(evidence: CauseEvidence, event: number): Proof | nu
   return timeout === undefined ? null : toProof(timeout.holders.map((holder) => holder.event));
 }
 
-/** The fault that made a server's disk fail in its latest role. A server only finds a flag, so no chain leads there. */
-export function proveDiskFailure(run: RecordedRun, node: number): Proof {
-  const notes = run.evidence.details.flatMap((entry) => (entry.node === node ? entry.notes : []));
-  const failure = notes.findLast(({ type }) => type === 'disk-failed' || type === 'elected');
-  if (failure?.type !== 'disk-failed') return [];
-
-  const setting = failure.error === 'full' ? 'full' : 'failing';
-  const isCause = (action: Action): boolean =>
-    action.type === 'disk' && action.node === node && Boolean(action.faults[setting]);
-  return proveActions(run, 0, isCause).slice(-1);
-}
-
 /** The fault that let nothing through while a packet was due. */
 export function proveBlocked({ evidence }: Recorded, silence: Silence): Proof {
   const blocker = findObstacle(evidence.faultSnapshots, silence, ({ severity }) => severity === 'total');

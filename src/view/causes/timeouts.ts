@@ -18,7 +18,7 @@ export interface Timeout {
   readonly event: number;
   readonly at: number;
   readonly node: number;
-  /** The node that it waited for; -1 for a quorum or a session. */
+  /** The node that it waited for; -1 for a quorum, a session, or its disk. */
   readonly peer: number;
   /** Empty if no fault held anything up. */
   readonly holders: readonly Holder[];
@@ -107,6 +107,7 @@ function judgeTimeout(moment: Moment, note: EventNote): Verdict | null {
 
   switch (note.type) {
     case 'left-role': {
+      if (note.why === 'processor-failed') return judgeDiskFailure(moment.evidence, node);
       if (AWAITED[note.why] === null) return null;
 
       const limitMs = note.limit?.ms ?? syncLimitMs(ensemble);
@@ -137,6 +138,19 @@ function judgeTimeout(moment: Moment, note: EventNote): Verdict | null {
     default:
       return null;
   }
+}
+
+/** A server only finds a flag that its disk has failed, at its next tick or packet, so no chain leads there either. */
+function judgeDiskFailure({ details, faultSnapshots }: CauseEvidence, node: number): Verdict | null {
+  const notes = details.flatMap((entry) => (entry.node === node ? entry.notes : []));
+  const failure = notes.findLast(({ type }) => type === 'disk-failed' || type === 'elected');
+  if (failure?.type !== 'disk-failed') return null;
+
+  const setting = failure.error === 'full' ? 'full' : 'failing';
+  const fault = faultSnapshots.findLast(
+    ({ action }) => action?.type === 'disk' && action.node === node && Boolean(action.faults[setting]),
+  );
+  return fault === undefined ? null : { peer: -1, holders: [{ event: fault.event, nodes: [node] }] };
 }
 
 /** A limit runs on the listener's own clock. */

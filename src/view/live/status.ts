@@ -43,6 +43,8 @@ export interface Favorite {
   readonly awaits: 'votes' | 'better-vote' | 'followers';
 }
 
+type LeaderLoss = 'stopping' | 'down' | 'destroyed' | 'paused' | 'stepped-down' | 'no-quorum';
+
 export type Condition =
   | ({ readonly kind: 'countdown' } & Wait)
   | { readonly kind: 'not-started' }
@@ -52,7 +54,7 @@ export type Condition =
   | {
       readonly kind: 'unnoticed';
       readonly leader: string;
-      readonly why: 'stopping' | 'down' | 'destroyed' | 'paused' | 'no-quorum';
+      readonly why: LeaderLoss;
     }
   | { readonly kind: 'electing'; readonly favorite: Favorite | null; readonly holdup: Holdup | null }
   /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
@@ -214,10 +216,17 @@ function leaderlessCondition(ensemble: Ensemble): Condition {
   const leader = followed.includes(null) ? undefined : ensemble.servers.findLast(({ sid }) => followed.includes(sid));
   if (leader === undefined) return { kind: 'electing', favorite: findFavorite(ensemble), holdup: null };
 
-  if (isRemoved(ensemble, leader.node)) return { kind: 'unnoticed', leader: leader.name, why: 'destroyed' };
+  return { kind: 'unnoticed', leader: leader.name, why: findLeaderLoss(ensemble, leader) };
+}
 
-  const stop = processStatus(world, leader.node) === 'up' ? 'paused' : 'down';
-  return { kind: 'unnoticed', leader: leader.name, why: isRunning(world, leader.node) ? 'no-quorum' : stop };
+function findLeaderLoss(ensemble: Ensemble, { node, refs }: ServerHandle): LeaderLoss {
+  const { world } = ensemble;
+  if (isRemoved(ensemble, node)) return 'destroyed';
+  if (!isRunning(world, node)) return processStatus(world, node) === 'up' ? 'paused' : 'down';
+
+  const isLeading =
+    peek(world.parts, refs.peer).state === 'LEADING' && peek(world.parts, refs.leader).stage !== 'shutdown';
+  return isLeading ? 'no-quorum' : 'stepped-down';
 }
 
 function findFavorite(ensemble: Ensemble): Favorite | null {
