@@ -24,6 +24,7 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { everyNth } from '../support/sample.ts';
 import { chartAt, electionUs } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
+import { openGroup } from './menu-sequences.ts';
 import { ALL, NOTHING, sessionAt } from './moment.ts';
 
 const scenario = (lines: string, ensemble = 'servers: 3'): string =>
@@ -166,6 +167,17 @@ test.for([
     expect(Number(bounds.at(-1))).toBeLessThanOrEqual(parseFloat(total));
   },
 );
+
+test('a write that’s confirmed between two losses of the quorum divides the outage', () => {
+  const session = playTo(playTo(openGroup(3, 935), 3.073, { 'power-loss': 's2' }), 3.151, { stop: 's1' });
+  playTo(playTo(session, 5.364, { start: 's2' }), 9.378, { 'power-loss': 's3' });
+
+  const { stalls } = frameAt(playTo(session, 34.378), ALL).timeline!;
+  expect(stalls.map((stall) => stallLabels(stall)[0])).toEqual([
+    expect.stringMatching(/^Clients waited 5\.\d s$/),
+    'No writes for at least 25.0 s',
+  ]);
+});
 
 test.for(['services/group-membership', 'services/lock'])(
   "in %s, a dead client's countdown ends when its session does",

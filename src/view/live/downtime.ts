@@ -8,7 +8,7 @@ import { isLeftBehind, type RoleChange } from '../facts/processes.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { FaultAction } from './fault-actions.ts';
-import type { Stall } from './requests.ts';
+import { isMeasured, type Stall } from './requests.ts';
 
 export type Downtime = Pick<Stall, 'from' | 'to'>;
 
@@ -23,7 +23,7 @@ export function findDowntime(
   winner: RoleChange | undefined,
   stall: Stall | undefined,
 ): Downtime | null {
-  const downtime = winner === undefined ? findBreak(actions, stall) : findTakeover(eventLog, actions, winner);
+  const downtime = winner === undefined ? findBreak(eventLog, actions, stall) : findTakeover(eventLog, actions, winner);
   return downtime === null || (stall !== undefined && exceeds(stall, downtime)) ? null : downtime;
 }
 
@@ -33,10 +33,10 @@ function exceeds(stall: Downtime, { from, to }: Downtime): boolean {
 }
 
 /** A leader got its quorum back without an election. */
-function findBreak(actions: readonly FaultAction[], stall: Stall | undefined): Downtime | null {
+function findBreak(eventLog: EventLog, actions: readonly FaultAction[], stall: Stall | undefined): Downtime | null {
   if (stall?.hasResumed !== true) return null;
 
-  const from = findQuorumLoss(actions, stall.from);
+  const from = findQuorumLoss(eventLog, actions, stall.from);
   const repair = actions.find(({ at, hasQuorum }) => at > from && hasQuorum);
   return repair === undefined ? null : { from, to: Math.min(stall.to, repair.at + (repair.backoffUs ?? 0)) };
 }
@@ -48,7 +48,7 @@ function findTakeover(eventLog: EventLog, actions: readonly FaultAction[], winne
 
   // A fault such as `stop` or a stalled thread leaves the quorum in place until the election.
   const electionStart = findElectionStart(eventLog, former, winner);
-  const from = Math.min(findQuorumLoss(actions, electionStart), electionStart);
+  const from = Math.min(findQuorumLoss(eventLog, actions, electionStart), electionStart);
   return { from, to: findFirstReturn(eventLog, winner) };
 }
 
@@ -76,7 +76,9 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   const downtime = findDowntime(eventLog, pending, winners[0], own);
   if (stall.isOver) return downtime;
 
-  const from = downtime?.from ?? Math.min(findQuorumLoss(pending, stall.from), findQuorumLoss(pending, stall.to));
+  const from =
+    downtime?.from ??
+    Math.min(findQuorumLoss(eventLog, pending, stall.from), findQuorumLoss(eventLog, pending, stall.to));
   const soFar = { from, to: stall.to };
   return exceeds(own, soFar) ? null : soFar;
 }
@@ -100,9 +102,16 @@ export function listConnections({ entries, processes }: EventLog, since: number)
  * Returns since when the actions have cost the working quorum; Infinity if it's there at `time`. A repair counts once
  * TCP's backoff is over.
  */
-function findQuorumLoss(actions: readonly FaultAction[], time: number): number {
-  const lastWorking = actions.findLastIndex(({ at, hasQuorum, backoffUs = 0 }) => hasQuorum && at + backoffUs <= time);
-  const loss = actions.slice(lastWorking + 1).find(({ at, hasQuorum }) => !hasQuorum && at <= time);
+function findQuorumLoss({ live }: EventLog, actions: readonly FaultAction[], time: number): number {
+  // A quorum can also return between two actions, as when a restarted server has joined. A confirmed write proves it.
+  const proof = live.requests.requests.findLast(
+    (request) =>
+      request.isWrite && !isMeasured(request) && request.end?.outcome === 'confirmed' && request.end.at <= time,
+  );
+  const recent = actions.slice(countUpToEvent(actions, proof?.event ?? 0));
+
+  const lastWorking = recent.findLastIndex(({ at, hasQuorum, backoffUs = 0 }) => hasQuorum && at + backoffUs <= time);
+  const loss = recent.slice(lastWorking + 1).find(({ at, hasQuorum }) => !hasQuorum && at <= time);
 
   // A repair costs no quorum, so it was lost between two actions, as when a server exits by itself.
   return loss === undefined || loss.isRepair ? Infinity : loss.at;
