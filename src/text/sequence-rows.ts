@@ -143,8 +143,8 @@ export const FATE_TEXT = {
 export const FACT_TEXT = {
   destroyed: (node: string): RowWords => ['Destroyed', node],
   partlyRepaired: (title: string, subject: string): RowWords => ['Partly repaired', `${title}: ${subject}`],
-  latecomers: (servers: Names, afterUs: number): RowWords => [
-    acts(servers, 'join'),
+  latecomers: (servers: Names, haveJoined: boolean, afterUs: number): RowWords => [
+    haveJoined ? acts(servers, 'join') : `${list(servers)} ${servers.length === 1 ? 'tries' : 'try'} to join`,
     afterUs > 0 ? `${timeSpanText(afterUs)} later` : 'after the quorum',
   ],
   joinsLater: (servers: Names): string => `${acts(servers, 'join')} later`,

@@ -26,6 +26,11 @@ const FAULTS = [
 
 const chartOf = (session: Session): SequenceChart => chartAtCursor(session, {}).chart!;
 
+function lastTakeover(session: Session): SequenceChart {
+  const { sequence } = activeBranch(session).eventLog.live.steps.findLast(({ facts }) => facts.kind === 'established')!;
+  return chartAtCursor(session, { begun: sequence.first }).chart!;
+}
+
 /** Returns the rows of the chart of a write that's waiting for its acks while the lines run. */
 function listRows(...lines: string[]): string[] {
   const start = [
@@ -104,4 +109,23 @@ test.for([
   const wait = rows[rows.findIndex(({ name }) => name === 'Started') - 1]!;
 
   expect([wait.detail, wait.marked.map((line) => lines[line]!.name).sort()]).toEqual(['waiting for votes', lookers]);
+});
+
+test('a server that another one only takes for the leader doesn’t win', () => {
+  const session = playTo(openGroup(5, 178, 0), 2.055, { link: { from: 's5', to: 's3', latency: '200ms' } });
+  playTo(playTo(session, 6.088, { cut: 's5 <> s2' }), 9.408, { disk: { server: 's5', fail: 'append' } });
+
+  const { votes } = lastTakeover(playTo(session, 14)).merged!;
+  const outcomes = votes.flatMap(({ fold, detail }) => (fold === 'summary' ? detail : []));
+  expect(outcomes).toEqual(['s4 settles on s5', 's4 wins: same zxid, highest ID']);
+});
+
+test('a candidate that dies with a quorum’s votes isn’t elected', () => {
+  const session = playTo(playTo(openGroup(5), 3, { kill: 'leader' }), 3.1, { kill: 's4' });
+  expect(chartOf(playTo(session, 3.3)).title).toBe('The servers look for a leader');
+});
+
+test('a latecomer whose handshake fails only tries to join', () => {
+  const session = playTo(openGroup(3, 66, 0), 2.183, { disk: { server: 's3', full: true } });
+  expect(lastTakeover(playTo(session, 5)).rows.at(-1)!.name).toBe('s3 tries to join');
 });

@@ -25,11 +25,11 @@ const EVENTS_MAX = 2500;
 /** These are drawn half of the time, because they lead to the most takeovers. */
 const FAVORITES = /: (?:Kill|Start|Restart|Wipe|Full|Isolate|Split|Resume)/;
 
-export function openGroup(servers: number, seed = 1): Session {
+export function openGroup(servers: number, seed = 1, time = 3e6): Session {
   const text = scenarioText('basics/live-group').replace('servers: 3', `servers: ${servers}`);
   const session = openSession({ text, file: 'group.yaml', seed: String(seed) });
-  extendBranch(session, 3e6, Infinity);
-  moveTo(session, { time: 3e6 });
+  extendBranch(session, time, Infinity);
+  moveTo(session, { time });
   return session;
 }
 

@@ -207,7 +207,7 @@ test('the shortest form keeps the failed attempts, and only they may fold', () =
   const shortest = listForms(takeoverOf(session)).at(-1)!;
   const again = shortest.findLastIndex(({ phase }) => phase === 'again');
   const outcomes = shortest.flatMap(({ fold, detail }) => (fold === 'summary' ? detail.split(':')[0] : []));
-  expect(outcomes).toEqual(['s4 wins', 's2 settles on s4', 's3 wins']);
+  expect(outcomes).toEqual([expect.stringMatching(/^s\d settles on s4$/), 's2 settles on s4', 's3 wins']);
   expect(Math.max(...listEarlierPhases(shortest).map(({ to }) => to))).toBe(again);
 });
 

@@ -3,6 +3,7 @@
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
+import { findServer } from '../../ensemble/views.ts';
 import type { InFlight } from '../../kernel/network-state.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -55,6 +56,11 @@ export function exchangeUpTo(exchange: Exchange, id: number): Exchange {
 
 export function notesOfType<Type extends TranscriptNote['type']>({ notes }: Exchange, type: Type): NotedEvent<Type>[] {
   return notes.filter((each): each is NotedEvent & NotedEvent<Type> => each.note.type === type);
+}
+
+/** Returns the decisions of servers that chose themselves. Another server may settle on one that never gets that far. */
+export function listWins(exchange: Exchange, { ensemble }: ChartSource): NotedEvent<'elected'>[] {
+  return notesOfType(exchange, 'elected').filter(({ node, note }) => findServer(ensemble, node)?.sid === note.leader);
 }
 
 /** Returns the event and its nearest causes, newest first. */

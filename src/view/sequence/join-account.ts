@@ -1,5 +1,6 @@
 /** Tells a takeover or a rejoin: its votes, its quorums, its waits, and each learner's handshake. */
 
+import { findServer, nodeOfSid } from '../../ensemble/views.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { FACT_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
@@ -7,7 +8,7 @@ import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';
 import { ongoingWait, transitRows, withSilences, type Pause } from './delays.ts';
-import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
+import { listWins, notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { faultRows } from './fault-rows.ts';
 import { handshakeRows, isCrowded, isHello, isSyncHeader } from './handshake-rows.ts';
 import { withPhases } from './phases.ts';
@@ -18,13 +19,12 @@ import { voteRows } from './vote-rows.ts';
 const TURNS: readonly NotedEvent['note']['type'][] = ['election-started', 'quorum-agrees', 'elected'];
 
 export function joinAccount(exchange: Exchange, loops: readonly Row[], source: ChartSource): Account {
-  const { eventLog, horizon, names, ensemble } = source;
+  const { eventLog, horizon, ensemble } = source;
   const end = findEnd(exchange, source);
   const until = end ?? horizon;
   const decision = standingDecision(exchange);
-  const sid = decision?.note.leader;
-  const leader =
-    notesOfType(exchange, 'established')[0]?.node ?? ensemble.servers.find((server) => server.sid === sid)?.node;
+  const chosen = decision && findServer(ensemble, nodeOfSid(ensemble, decision.note.leader));
+  const leader = notesOfType(exchange, 'established')[0]?.node ?? chosen?.node;
 
   const isToDead = (vote: Message): boolean =>
     !isRead(vote, horizon.event) && roleAt(eventLog.processes, vote.to, vote.event) === 'down';
@@ -80,8 +80,7 @@ export function joinAccount(exchange: Exchange, loops: readonly Row[], source: C
     ...refusals.filter(({ event }) => event > until.event),
   ]);
 
-  const learners = distinct(handshakes.filter(isLatecomer).map(([{ from }]) => names.node(from)));
-  const latecomers = foldLatecomers(late, learners, until, told.at(-1) ?? until);
+  const latecomers = foldLatecomers(late, handshakes.filter(isLatecomer), until, told.at(-1) ?? until, source);
 
   const phased = withPhases(sortRows([...told, ...latecomers]), exchange, until, source);
   const waiters = listWaiters(exchange, source);
@@ -107,14 +106,20 @@ function hadDecided({ notes }: Exchange, { node, event }: Pick<NotedEvent, 'node
 /** Those that began before the takeover's end stand below `last`, its last row. */
 function foldLatecomers(
   [first, ...rest]: readonly Row[],
-  learners: readonly string[],
+  handshakes: readonly Readonly<Batch>[],
   end: Moment,
   last: Moment,
+  { names, horizon }: ChartSource,
 ): Row[] {
-  if (first === undefined || learners.length === 0) return [];
+  if (first === undefined || handshakes.length === 0) return [];
+
+  const learners = distinct(handshakes.map(([{ from }]) => from));
+  const releases = handshakes.flat().filter((each) => each.packet.type === 'UPTODATE' && isRead(each, horizon.event));
+  const haveJoined = learners.every((node) => releases.some(({ to }) => to === node));
+  const words = FACT_TEXT.latecomers(learners.map(names.node), haveJoined, first.at - end.at);
 
   const { event, at } = first.event > end.event ? first : last;
-  return [{ ...foldRows([first, ...rest], FACT_TEXT.latecomers(learners, first.at - end.at)), event, at }];
+  return [{ ...foldRows([first, ...rest], words), event, at }];
 }
 
 /** Returns the running servers that have come as far as the election has. */
@@ -156,7 +161,7 @@ function refusalRows(exchange: Exchange, { names, eventLog, ensemble }: ChartSou
     );
     if (refused === undefined || end.at - refused.at < LONG_US) continue;
 
-    const leader = ensemble.servers.find(({ sid }) => sid === refused.note.leader);
+    const leader = findServer(ensemble, nodeOfSid(ensemble, refused.note.leader));
     const isDown = leader !== undefined && roleAt(eventLog.processes, leader.node, refused.event) === 'down';
     const describe = 'packet' in end && !isDown ? WAIT_TEXT.notListening : WAIT_TEXT.unreachable;
     const row = waitRow(refused.at, end, describe(names.server(refused.note.leader)), [end.node]);
@@ -224,12 +229,8 @@ function describeWait(exchange: Exchange, { names, horizon }: ChartSource): stri
 
 type Cast = Omit<Account, 'title' | 'summary'>;
 
-function headTakeover(
-  cast: Cast,
-  exchange: Exchange,
-  end: Moment | undefined,
-  { eventLog, names }: ChartSource,
-): Account {
+function headTakeover(cast: Cast, exchange: Exchange, end: Moment | undefined, source: ChartSource): Account {
+  const { eventLog, names } = source;
   const previous = eventLog.processes.servers.findLast(
     ({ role, event }) => role === 'leader' && event < exchange.event,
   );
@@ -254,7 +255,7 @@ function headTakeover(
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
   if (end === undefined) {
-    const elected = hasWon(exchange, winner, names) ? winner : null;
+    const elected = listWins(exchange, source).some(({ node }) => node === cast.leader) ? winner : null;
     return { ...account, ...JOIN_TITLES.electing(elected, fault?.text), isUndecided: true };
   }
 
@@ -263,16 +264,6 @@ function headTakeover(
   }
 
   return { ...account, ...JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text) };
-}
-
-/** A server can also settle on the old leader, which has neither a new quorum nor a decision of its own. */
-function hasWon(exchange: Exchange, candidate: string | null, names: ChartSource['names']): boolean {
-  return (
-    notesOfType(exchange, 'quorum-agrees').some(({ note }) => names.server(note.vote.leader) === candidate) ||
-    notesOfType(exchange, 'elected').some(
-      ({ node, note }) => names.node(node) === candidate && names.server(note.leader) === candidate,
-    )
-  );
 }
 
 function headRejoin(

@@ -5,7 +5,7 @@ import type { Notification } from '../../zookeeper/zab/packet.ts';
 import { serverStateAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message } from '../record/transcript.ts';
-import { notesOfType, type ChartSource, type Exchange } from './exchange.ts';
+import { listWins, notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { describeAlike, isHandshakeStep, isHello, isSyncHeader } from './handshake-rows.ts';
 import { makeRow, type Batch, type Row } from './rows.ts';
 
@@ -88,10 +88,13 @@ function findOutcome(
   election: readonly Row[],
   votes: readonly Message[],
   exchange: Exchange,
-  { names, ensemble, eventLog }: ChartSource,
+  source: ChartSource,
 ): { readonly outcome: string; readonly messages: readonly Message[] } {
+  const { names, ensemble, eventLog } = source;
   const [start, end] = [election[0]?.event ?? 0, election.at(-1)?.event ?? 0];
-  const elected = notesOfType(exchange, 'elected').find(({ event }) => start <= event && event <= end);
+  const isOwn = ({ event }: Moment): boolean => start <= event && event <= end;
+  const win = listWins(exchange, source).findLast(isOwn);
+  const elected = win ?? notesOfType(exchange, 'elected').find(isOwn);
   if (elected === undefined) return { outcome: MERGED_TEXT.noWinner, messages: votes };
 
   const { leader } = elected.note;
@@ -99,13 +102,11 @@ function findOutcome(
     return { outcome: VOTE_TEXT.learns(names.node(elected.node), names.server(leader)), messages: votes };
   }
 
-  // A server can also settle on what the others chose in an earlier attempt.
-  const hasQuorum = election.some(({ kind }) => kind === 'quorum');
-  if (!hasQuorum) {
+  if (win === undefined) {
     return { outcome: MERGED_TEXT.settles(names.node(elected.node), names.server(leader)), messages: votes };
   }
 
-  const node = ensemble.servers.find(({ sid }) => sid === leader)?.node;
+  const { node } = win;
   const sent = votes.filter(({ from }) => from === node);
 
   // An answer from an earlier round may still be for the old leader. A candidate's vote for itself shows its log in any
@@ -126,7 +127,7 @@ function findOutcome(
 
   const winning = latest.get(leader);
   const rivals = [...latest.values()].filter((vote) => vote !== winning);
-  const outcome = MERGED_TEXT.wins(names.server(leader), winning === undefined ? null : winReason(winning, rivals));
+  const outcome = MERGED_TEXT.wins(names.node(node), winning === undefined ? null : winReason(winning, rivals));
   return { outcome, messages: received.length === 0 ? votes : received };
 }
 

@@ -1,5 +1,6 @@
 /** An election's votes as rows. Those that lead to the result stand alone, and the others fold. */
 
+import { findServer, nodeOfSid } from '../../ensemble/views.ts';
 import { VOTE_TEXT, voteWords } from '../../text/sequence-rows.ts';
 import type { Notification } from '../../zookeeper/zab/packet.ts';
 import { groupByKey } from '../logs/collapse.ts';
@@ -64,7 +65,8 @@ export function voteRows(
 /** Its arrows are the votes to and from the last one's candidate. */
 function countVotes(votes: Readonly<Batch>, { ensemble }: ChartSource): Row {
   const { packet } = votes.at(-1) ?? votes[0];
-  const candidate = ensemble.servers.find(({ sid }) => packet.type === 'NOTIFICATION' && sid === packet.leader);
+  const candidate =
+    packet.type === 'NOTIFICATION' ? findServer(ensemble, nodeOfSid(ensemble, packet.leader)) : undefined;
   const messages = votes.filter(({ from, to }) => from === candidate?.node || to === candidate?.node);
   return makeRow(
     'message',
