@@ -39,6 +39,15 @@ test('servers that do the same thing share a row', () => {
   });
 });
 
+test('faults share a row only if they come at the same time', () => {
+  const session = play('{ servers: 5 }', ['kill: s4', 'wait: 400ms', 'kill: [s1, s2]', 'wait: 1s'], 5_000_000);
+  const kills = rowsOf(session).filter(({ text }) => text.includes('killed'));
+  expect(kills.map(({ subject, folded }) => [subject, folded?.detail])).toEqual([
+    ['s4', undefined],
+    ['s1', 'also s2'],
+  ]);
+});
+
 test('lost pings never appear in the key events', () => {
   const session = play('{ servers: 3 }', ['link: { from: s3, to: s1, loss: 30% }'], 20_000_000);
   const notes = activeBranch(session).eventLog.entries.flatMap((entry) => entry.notes);

@@ -128,3 +128,17 @@ test('a leader whose disk fails steps down because of that disk, and hasn’t lo
   goTo(session, event);
   expect(statusCaptions(frameAt(session, NOTHING))[0].text).toContain('s3 no longer leads, but nobody has noticed');
 });
+
+test('a lost quorum is traced to a voter’s failed disk too', () => {
+  const lines: Line[] = [
+    [3, { kill: 's1' }],
+    [4, { disk: { server: 's2', full: true } }],
+  ];
+  const session = playTo(play(lines), 9);
+  const { event } = activeBranch(session).eventLog.entries.find(({ notes }) =>
+    notes.some((note) => note.type === 'left-role' && note.why === 'no-quorum'),
+  )!;
+
+  const causes = allCauses(session, event).filter(({ isDecisive }) => isDecisive);
+  expect(causes.map(({ at }) => at)).toEqual([3_000_000, 4_000_000]);
+});

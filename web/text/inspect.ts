@@ -31,7 +31,7 @@ export const EVENT_ORIGIN_TEXT: Readonly<Record<ChainOrigin, string>> = {
   client: 'A real client caused this event.',
   connection: 'A broken connection caused this event.',
   timer: 'A routine timer caused this event.',
-  timeout: "An expected message didn't arrive in time.",
+  timeout: "The record doesn't show what caused this event.",
   earlier: 'The cause is much earlier in the run.',
 };
 

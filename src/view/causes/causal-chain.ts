@@ -29,8 +29,8 @@ export interface RunHistory extends RecordedRun {
 
 /**
  * What started a chain of causes. person: a user's action in the web UI. client: a real client, outside the simulation.
- * connection: a connection that broke. timer: a routine timer, such as a heartbeat's. timeout: a message that didn't
- * come. earlier: a long series of events.
+ * connection: a connection that broke. timer: a routine timer, such as a heartbeat's. timeout: a timer that found
+ * something wrong. earlier: a long series of events.
  */
 export type ChainOrigin = 'script' | 'person' | 'client' | 'connection' | 'timer' | 'timeout' | 'earlier';
 
@@ -107,10 +107,10 @@ function classifyOrigin({ actor, input, notes }: TraceEvent): ChainOrigin {
   if (actor === 'driver') return 'script';
   if (actor === 'input') return input?.type.startsWith('tcp-') === true ? 'client' : 'person';
   if (input?.type === 'closed') return 'connection';
+  if (input?.type !== 'timeout') return 'earlier';
 
   // A leader's tick only notices a reason to step down.
-  const isRoutine = input?.type === 'timeout' && !notes.some(({ type }) => type === 'left-role');
-  return isRoutine ? 'timer' : 'earlier';
+  return notes.some(({ type }) => type === 'left-role') ? 'timeout' : 'timer';
 }
 
 /** Describes a chain, oldest first and without the event that it explains. */

@@ -18,7 +18,7 @@ export interface Timeout {
   readonly event: number;
   readonly at: number;
   readonly node: number;
-  /** The node that it waited for; -1 for a quorum, a session, or its disk. */
+  /** The node that it waited for; itself for its disk, and -1 for a quorum or a session. */
   readonly peer: number;
   /** Empty if no fault held anything up. */
   readonly holders: readonly Holder[];
@@ -150,7 +150,7 @@ function judgeDiskFailure({ details, faultSnapshots }: CauseEvidence, node: numb
   const fault = faultSnapshots.findLast(
     ({ action }) => action?.type === 'disk' && action.node === node && Boolean(action.faults[setting]),
   );
-  return fault === undefined ? null : { peer: -1, holders: [{ event: fault.event, nodes: [node] }] };
+  return fault === undefined ? null : { peer: node, holders: [{ event: fault.event, nodes: [node] }] };
 }
 
 /** A limit runs on the listener's own clock. */

@@ -81,8 +81,12 @@ export function addKeyEventToRows(
   const sentence = lines.map(({ text }) => text).join('; ');
   const last = starts.at(-1);
 
+  // The time of a fault matters, and a row shows only one.
+  const { actor } = ensemble.world.record;
+  const withinUs = actor === 'input' || actor === 'driver' ? 0 : TOGETHER_US;
+
   // A request's sentence doesn't start with a verb, so it can't have several subjects.
-  const canShare = !notes.some((note) => 'call' in note) && at - (last?.at ?? 0) <= TOGETHER_US;
+  const canShare = !notes.some((note) => 'call' in note) && at - (last?.at ?? 0) <= withinUs;
   if (last?.sentence !== sentence || (last.node !== node && !canShare)) starts.push({ event, at, node, sentence });
 }
 
