@@ -49,8 +49,8 @@ export function describeBrokenRule(outcome: RefinementOutcome & Violation): stri
   const { harmlessRuns, isHarmSearchUnfinished, crashes } = outcome;
   const opening = `${isOwnDeparture(outcome) ? OWN_DEPARTURE : 'A server broke a rule'}, but`;
 
-  const harmless = `${opening} ${pluralize(harmlessRuns, 'more run')} showed no harm`;
-  if (harmlessRuns > 0) return showedNoHarm(outcome) ? harmless : `${harmless} before the search stopped early`;
+  if (showedNoHarm(outcome)) return `${opening} ${pluralize(harmlessRuns, 'more run')} showed no harm`;
+  if (harmlessRuns > 0) return `${opening} the search for harm stopped early, after ${pluralize(harmlessRuns, 'run')}`;
 
   if (crashes !== undefined || isHarmSearchUnfinished === true) {
     return `${opening} no run of the search for harm finished`;

@@ -135,9 +135,7 @@ test("minimizing that gives up says why, and its file doesn't call itself minimi
 
 test("a search for harm that's stopped doesn't say that it showed no harm", async () => {
   const refined = await refineUntil(await orderFor('ZOOKEEPER-4643'), ({ runs }) => runs === 1);
-  expect(describeBrokenRule(refined)).toBe(
-    'A server broke a rule, but 1 more run showed no harm before the search stopped early',
-  );
+  expect(describeBrokenRule(refined)).toBe('A server broke a rule, but the search for harm stopped early, after 1 run');
 });
 
 test("lab 7's grader keeps waiting for an answer after a suspension", async () => {
