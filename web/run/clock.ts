@@ -57,7 +57,7 @@ function runPlayer(now: number): number | null {
   return restMs;
 }
 
-/** A timer never follows an animation frame that's still pending, so playback stands still in a hidden tab. */
+/** A timer never follows an animation frame that's still pending, so playback pauses in a hidden tab. */
 function rest(ms: number | null): void {
   if (ms === null || isAwake) return;
   if (ms < REST_MIN_MS) wake();
