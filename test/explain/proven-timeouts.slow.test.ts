@@ -84,6 +84,19 @@ test.for([
   expect([...new Set(blames.map(({ fault }) => fault))]).toEqual([2]);
 });
 
+test.for([
+  ['is paused', 'pause: ann'],
+  ['is cut off', 'cut-off: ann'],
+] as const)("a client that %s expires because of that, although its server's disk filled up earlier", ([, line]) => {
+  const faults = [
+    { atMs: 3100, line: 'disk: { server: s1, full: true }' },
+    { atMs: 3200, line },
+    { atMs: 6000, line: 'bob: create /x, async: true' },
+  ];
+  const blames = listBlames({ seed: 1, servers: 3, faults }).filter(({ effect }) => effect.kind.includes('expires'));
+  expect(blames.map(({ fault }) => fault)).toEqual([1]);
+});
+
 // Where two faults each suffice, the record names the one that held the packet, and a replay may not need it.
 test('replays need at least 98% of the blamed faults', { timeout: 600_000 }, () => {
   const plans = Array.from({ length: repeats(500, 15) }, (_, i) => drawPlan(SEED + i));

@@ -183,8 +183,10 @@ function explainBlockage({ ensemble, evidence }: Moment, wait: Wait): readonly H
   const ends = [wait.listener, wait.peer];
   if (ends.includes(-1) || wait.listener === wait.peer) return [];
 
+  // A failed disk silences only its own server, whose clients can send their heartbeats through another.
+  const silencesPeer = (node: number): boolean => node === wait.peer && wait.awaits !== 'heartbeat';
   const isEarlier = ({ at, node, peer }: Timeout): boolean =>
-    at >= wait.sinceUs && ends.includes(node) && ends.includes(peer);
+    at >= wait.sinceUs && (node === peer ? silencesPeer(node) : ends.includes(node) && ends.includes(peer));
   const earlier = evidence.timeouts.findLast(isEarlier)?.holders ?? [];
   const blocker = findBlocker(ensemble.world, evidence, wait);
   if (blocker === undefined) return earlier;
