@@ -62,7 +62,9 @@ export function impactText(result: FaultResult): Emphasized {
 
 /** The other conditions pass within moments, so they're left to the caption. */
 function stopReasons(condition: Condition, { hasOneServer }: FaultResult): string[] {
-  if (condition.kind === 'working') return [`${condition.leader} was serving, but no answer reached the clients.`];
+  if (condition.kind === 'working' || condition.kind === 'reconnecting') {
+    return [`${condition.leader} was serving, but no answer reached the clients.`];
+  }
   if (condition.kind !== 'no-quorum') return [];
   return [
     hasOneServer ? 'The only server wasn’t running.' : 'Too few servers could reach each other to form a quorum.',
