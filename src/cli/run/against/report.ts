@@ -75,7 +75,7 @@ function listStandstills({ measurements }: ChangeJson, namesFile: boolean): stri
   return measurements
     .filter(
       ({ unit, original, changed }) =>
-        unit === 'per-second' && original.lowest.value !== 0 && changed.highest.value === 0,
+        unit === 'per-second' && (original.lowest.value ?? 0) > 0 && changed.highest.value === 0,
     )
     .map((row) => `With your change, ${escapeControlChars(describeSubject(row, namesFile))} falls to zero.`);
 }
