@@ -1,6 +1,6 @@
 // A snapshot of a run's programs only saves time, so forks must run the same with and without it.
 
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
 import { snapshotPrograms } from '../../src/ensemble/with-program.ts';
 import { installedInterpreter, installInterpreter } from '../../src/programs/interpreter.ts';
@@ -72,5 +72,7 @@ test('a program that is too large for a snapshot is replayed', () => {
   );
   snapshotPrograms(start.simulation.ensemble.world)();
 
+  using restart = vi.spyOn(installedInterpreter()!, 'start');
   expect(continueAfterPause(start, 1000).join()).toContain('kept 20000000');
+  expect(restart).toHaveBeenCalled();
 });

@@ -82,7 +82,7 @@ test('Ctrl-C prints the runs so far, spread evenly over the settings', async () 
     child.kill('SIGINT');
     const [code] = (await once(child, 'close')) as [number | null];
     // A busy machine may not have finished any run yet.
-    if (!out.includes('traceHash')) continue;
+    if (!out.includes('traceHash') && waitMs < 60_000) continue;
 
     const { complete, ok, answer, runs } = experimentJson.parse(JSON.parse(out));
     expect([code, complete, ok, answer.slice(0, 7)]).toEqual([130, false, false, 'So far,']);
