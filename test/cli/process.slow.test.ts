@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { expectTexts } from '../support/messages.ts';
 import { runNode, startNode } from '../support/node-process.ts';
@@ -77,6 +77,7 @@ test('a command with a progress line also exits on bad input', async () => {
 test('Ctrl-C stops a run with partial results and exit code 130', async () => {
   const trace = join(newFolder(), 'trace.ndjson');
   const child = startNode([launcher, 'run', endless, '--trace', trace]);
+  onTestFinished(() => void child.kill('SIGKILL'));
   const closed = once(child, 'close');
   let out = '';
   child.stdout.on('data', (text: Buffer) => void (out += text.toString()));
@@ -91,6 +92,7 @@ test('Ctrl-C stops a run with partial results and exit code 130', async () => {
 
 test('Ctrl-C kills a command that cannot check for interrupts', async () => {
   const child = startNode([launcher, 'explain', endless, '--bug', 'take-when-read']);
+  onTestFinished(() => void child.kill('SIGKILL'));
   // It prints nothing before its answer. On a slow machine the signal may come during startup, which ends it too.
   setTimeout(() => child.kill('SIGINT'), 2000);
   const [status, signal] = await once(child, 'close');

@@ -26,12 +26,9 @@ export function runNode(
   return ran;
 }
 
-/** Starts Node inside a test. When that test ends, it checks the exit code, or kills the process. */
+/** Starts Node inside a test, and checks its exit code when that test ends. */
 export function startNode(words: readonly string[], options: SpawnOptions = {}): ChildProcessWithoutNullStreams {
   const child = spawn(process.execPath, words, options);
-  onTestFinished(() => {
-    child.kill('SIGKILL');
-    expect(child.exitCode, `node ${words.join(' ')} had an internal error`).not.toBe(EXIT_CODE.bug);
-  });
+  onTestFinished(() => expect(child.exitCode, `node ${words.join(' ')} had an internal error`).not.toBe(EXIT_CODE.bug));
   return child as ChildProcessWithoutNullStreams;
 }

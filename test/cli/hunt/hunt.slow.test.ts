@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { huntJson } from '../../../src/cli/hunt/json.ts';
 import { presetMutations } from '../../../src/mutations/presets.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -326,8 +325,9 @@ test('hunt saves its counterexamples on SIGTERM', async () => {
   const out = newFolder();
   const argv = ['hunt', '--preset', '3.6.2', '--budget', '10min', '--jobs', '1', '--out', out];
   const child = startNode(['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
+  onTestFinished(() => void child.kill('SIGKILL'));
   const files = (): string[] => readdirSync(out).filter((name) => name.endsWith('.yaml'));
-  while (files().length < 2) await pause(50);
+  await expect.poll(() => files().length).toBeGreaterThanOrEqual(2);
   child.kill('SIGTERM');
   const [code] = await once(child, 'exit');
   expect(code).toBe(1);
