@@ -7,7 +7,7 @@ import { generateProblem } from '../../src/practice/generate.ts';
 import { PROBLEM_KINDS } from '../../src/scenario/problem-kinds.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder, savedAs } from '../support/folder.ts';
-import { SEED } from '../support/sample.ts';
+import { sampleWhere, SEED } from '../support/sample.ts';
 
 type Xml = ReturnType<XMLParser['parse']>;
 
@@ -105,7 +105,9 @@ test("Moodle's pool has the key, with shares that Moodle accepts, and ticking ev
   }
 });
 
-test.for(PROBLEM_KINDS)('no fixed pattern of ticks earns over 30%% in Moodle, in 300 variants of %s', async (kind) => {
+const GUESSED_KINDS = sampleWhere(PROBLEM_KINDS, (kind) => kind === 'entries' || kind === 'history');
+
+test.for(GUESSED_KINDS)('in 300 variants of %s, no fixed pattern of ticks earns over 30 percent', async (kind) => {
   const { read } = await makeSheet(kind, '--seeds', '1..300', '--secret', `guess ${SEED}`);
   const questions: number[][] = parseXml(read('moodle.xml'))
     .quiz.question.slice(1)

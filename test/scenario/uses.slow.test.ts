@@ -180,13 +180,15 @@ test('every key has a row', () => {
 });
 
 describe.for(Object.keys(BASES) as ScenarioUse[])('%s', (use) => {
+  const observedBases = new Map<string, Promise<unknown>>();
+
   test.for(Object.entries(CHANGES) as [ScenarioKey, Change][])('treats %s as the table says', async ([key, change]) => {
     const { is } = KEY_USES[key][use];
     const isProblem = use === 'logs' || use === 'requests';
     const needsBeside = key === 'vary' || (!isProblem && is !== 'refused');
     const base = { ...BASES[use], ...(needsBeside && change.beside) };
 
-    const before = await observe(use, base);
+    const before = await observedBases.getOrInsertComputed(JSON.stringify(base), () => observe(use, base));
     const after = await observe(use, {
       ...base,
       ...((isProblem && change[use]) || { [key]: change.to }),
