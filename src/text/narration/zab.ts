@@ -212,7 +212,7 @@ export const ZAB_NARRATION: NarrationTable<ZabNote> = {
     n.bytes === undefined
       ? `installs the leader's snapshot, taken at ${w.zxid(n.zxid)}`
       : `has received the leader's snapshot (${byteSizeText(n.bytes)}) and must write it to disk before it acks`,
-  'fast-forwarded': (n, w) => `replays the rest of its log, from ${w.zxid(n.from)} through ${w.zxid(n.to)}`,
+  'fast-forwarded': (n, w) => `replays the rest of its log, through ${w.zxid(n.to)}`,
   'database-cleared': () => 'clears its in-memory database, to reload it from disk',
   'snapshot-begun': (n, w) => `starts a snapshot at ${w.zxid(n.zxid)}`,
   'snapshot-done': (n, w) => `finishes snapshot ${w.zxid(n.zxid)}`,
