@@ -88,6 +88,7 @@ describe('a script line that cannot take effect', () => {
       '- until: all serving\n- until: alice is connected',
       '- start: all\n- resume: s1\n- heal: all\n- mend: s1 <> s2\n- calm: all',
       '- clock: { server: s1, speed: 100% }\n- disk: { server: s1, full: false, slow: 1, lying: false, fail: none }',
+      '- disk: { server: s1, full: false, slow: 1, lying: false, lateNames: false, fail: none }',
       '- unstall: { server: s1, thread: SyncThread }\n- move: { client: alice, to: s3 }',
       '- partition: [[s1], [s2, s3]]\n- partition: [[s1], [s2, s3]]\n- pause: s1\n- pause: s1\n- power-loss: s2\n- power-loss: s2',
     ].join('\n');
