@@ -71,6 +71,7 @@ export const INSPECTOR_TEXT = {
   paused: 'paused',
   clockSpeed: (percent: number): string => `${percent}% of normal speed`,
   looking: 'looking for a leader',
+  standalone: 'serving clients on its own',
   leaderStage: (stage: LeaderStage): string => LEADER_STAGE_TEXT[stage],
   learnerStage: (stage: LearnerStage): string => LEARNER_STAGE_TEXT[stage],
   handlerStage: (stage: HandlerStage): string => HANDLER_STAGE_TEXT[stage],

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { detailRowText, type DetailRow, type InspectorDetails } from '../../src/view/inspector/details.ts';
 import type { Selection } from '../../src/view/inspector/selection.ts';
 import { inspectSelection } from '../../web/worker/inspect.ts';
-import { performClick } from '../../web/worker/perform-action.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import type { Session } from '../../web/worker/session.ts';
+import { extendBranch, type Session } from '../../web/worker/session.ts';
 import { describeZnode } from '../../web/worker/znode.ts';
 import { expectTexts } from '../support/messages.ts';
 import { playTo } from './live-run.ts';
@@ -123,6 +123,14 @@ test("a server's details show its role, disk, learners, and what each thread is 
   moveTo(session, { event: 200 });
   const voter = detailsOf(session, { kind: 'server', node: 0 });
   expect(textIn(voter, 'role', 'vote')).toMatch(/^s\d \(epoch 0, zxid 0\.0\)$/);
+});
+
+test("a standalone server's details say that it serves", () => {
+  const text = 'name: Alone\nensemble: { servers: 1 }\nscript: [until: all serving, wait: 1s]';
+  const session = openSession({ text, file: 'alone.yaml' });
+  extendBranch(session, 1e6, Infinity);
+  moveTo(session, { time: 1e6 });
+  expect(textIn(detailsOf(session, { kind: 'server', node: 0 }), 'role', 'doing')).toBe('serving clients on its own');
 });
 
 test('an abandoned session shows its ephemeral znodes, which keep their owner, and its remaining time', () => {

@@ -103,12 +103,9 @@ function roleRows(ensemble: Ensemble, handle: ServerHandle, names: NameLookup): 
   const { parts } = ensemble.world;
   const { state, zabState, serving, currentEpoch, acceptedEpoch } = serverView(ensemble, handle.node);
   const learner = peek(parts, handle.refs.learner);
-  const stage =
-    state === 'LOOKING'
-      ? WORDS.looking
-      : state === 'LEADING'
-        ? WORDS.leaderStage(peek(parts, handle.refs.leader).stage)
-        : WORDS.learnerStage(learner.stage);
+  const { stage: leaderStage, quorumFormed } = peek(parts, handle.refs.leader);
+  const leading = serving && !quorumFormed ? WORDS.standalone : WORDS.leaderStage(leaderStage);
+  const stage = state === 'LOOKING' ? WORDS.looking : state === 'LEADING' ? leading : WORDS.learnerStage(learner.stage);
 
   const leader = findServer(ensemble, nodeOfSid(ensemble, learner.leader));
   const isPaused = processStateOf(ensemble.world, handle.node) === 'paused';
