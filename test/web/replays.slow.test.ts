@@ -16,6 +16,7 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { repeats } from '../support/sample.ts';
 import { click, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
+import { openGroup } from './menu-sequences.ts';
 import { askWhy } from './why.ts';
 
 const RUNS = repeats(12, 2);
@@ -115,4 +116,13 @@ test('explain names every wipe that a lost write needs, and clears the bystander
     ['wipe', true],
     ['wipe', true],
   ]);
+});
+
+test("a session that only ends later in a replay isn't said to survive", () => {
+  const session = openGroup(5, 3806, 4e6);
+  click(session, [{ 'power-loss': 's2' }]);
+  playTo(session, 6e6);
+  play([[{ kill: 'bob' }]], session);
+
+  expect(whyOf(session).replays!.rows[0]!.outcome).toMatch(/^no session had ended by then/);
 });

@@ -61,7 +61,7 @@ function costText(cost: Cost, actual: Cost): string {
       actual.end.outsiders.length > 0 &&
       'no running server was outside the quorum',
     expired > 0 && `${pluralize(expired, 'session')} ended`,
-    expired === 0 && actual.expired > 0 && 'no session ended',
+    expired === 0 && actual.expired > 0 && 'no session had ended by then',
     ...waitClauses(cost, actual),
   ];
 
