@@ -86,7 +86,7 @@ export const WAIT_TEXT = {
   unreachable: (leader: string): string => `trying to connect to ${leader}`,
   followers: (leader: string): string => `${leader} waits for followers`,
   unnoticed: (server: string, limit: string | undefined): string => `until ${server} notices${because(limit ?? null)}`,
-  silence: (client: string): string => `no word from ${client}’s session`,
+  silence: (client: string): string => `no heartbeat from ${client}’s session`,
   until: (node: string): string => `waiting for ${node}`,
   disk: (server: string): string => `${server} waits for its disk`,
   fsync: (servers: Names, reason: string | null): string => `until ${acts(servers, 'fsync')} it${because(reason)}`,
@@ -162,9 +162,10 @@ export const FACT_TEXT = {
   expires: (server: string, client: string): RowWords => ['Expiry', `${server} gives up on ${client}`],
   restartsTimeout: (leader: string): RowWords => ['New leader', `${leader} restarts the timeout`],
   startsTimeout: (leader: string): RowWords => ['New session', `${leader} starts the timeout`],
+  /** A write that a follower forwards doesn't renew its session, so the leader may know of later ones. */
   lastWord: (request: RowWords, server: string): RowWords => [
     request.join(' ').trim(),
-    `the last that ${server} knows of`,
+    `last heartbeat to reach ${server}`,
   ],
   vouches: (server: string, client: string): RowWords => ['PING', `${server} has heard from ${client}`],
   deletes: (paths: Names): RowWords => ['COMMIT', `deletes ${truncateText(list(paths, 'znode'), DETAIL_MAX)}`],

@@ -8,19 +8,19 @@ const timeoutSentence = (ms: number | null): string =>
 
 export const SESSION_EXPIRY_TEXT = {
   noQuorum: (leader: string): string =>
-    `${leader} can't reach a quorum, so the session stays alive unless this proposal commits later.`,
+    `${leader} can't reach a quorum, so this proposal has no effect unless it commits later.`,
   who: (client: string, server: string | null): string =>
     `The session belonged to ${client}${server === null ? '' : `, which was last connected to ${server}`}.`,
   unused: 'No client in this run has ever received the session.',
   lastHeardFrom: (leader: string, at: number, span: number, timeoutMs: number | null): string =>
-    `${leader} last heard from it at ${shortTimeText(at)}, ${timeSpanText(span)} earlier.${timeoutSentence(timeoutMs)}`,
+    `${leader} got its last heartbeat at ${shortTimeText(at)}, ${timeSpanText(span)} earlier.${timeoutSentence(timeoutMs)}`,
   /** A standalone server has epoch 0. */
   restarted: (leader: string, epoch: number, at: number, span: number, timeoutMs: number | null): string =>
-    `Its timeout started again at ${shortTimeText(at)}, ${timeSpanText(span)} earlier, when ${leader} ${epoch === 0 ? 'restarted' : `began epoch ${epoch}`}. ${leader} hasn't heard from it since.${timeoutSentence(timeoutMs)}`,
+    `Its timeout started again at ${shortTimeText(at)}, ${timeSpanText(span)} earlier, when ${leader} ${epoch === 0 ? 'restarted' : `began epoch ${epoch}`}. ${leader} has had no heartbeat since.${timeoutSentence(timeoutMs)}`,
   restartsTimeouts: (epoch: number): string =>
     `restarts every session's timeout as it ${epoch === 0 ? 'starts' : `begins epoch ${epoch}`}`,
   unheard: (leader: string, timeoutMs: number | null): string =>
-    `${leader} hasn't heard from it since it started tracking the session.${timeoutSentence(timeoutMs)}`,
+    `${leader} has had no heartbeat since it started tracking the session.${timeoutSentence(timeoutMs)}`,
   givenUp: (client: string): string =>
     `${client} had already given up on the session, because no server answered in time.`,
   byHand: 'An injected fault forced the session to expire, regardless of its heartbeats.',

@@ -159,6 +159,6 @@ test('the expiry of a session that no client received names neither an owner nor
   const [expiry] = bookOf(openRun(parseScenario(withSimpleTiming(early), 'two-sites.yaml'))).expiries;
   expect(expiry?.reasons.slice(0, 2)).toEqual([
     'No client in this run has ever received the session.',
-    "s3 hasn't heard from it since it started tracking the session.",
+    's3 has had no heartbeat since it started tracking the session.',
   ]);
 });

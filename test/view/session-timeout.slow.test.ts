@@ -94,7 +94,7 @@ test('a session that moves gets the timeout of its new connection', () => {
   const head = 'clients: [{ name: a, servers: s1, timeout: 30s }]';
 
   expect(listExpiries(head, lines)[0]?.text).toMatch(
-    /s3 last heard from it .* timeout is 8 s[^]*a has reconnected to s1/,
+    /s3 got its last heartbeat .* timeout is 8 s[^]*a has reconnected to s1/,
   );
   expect(explainScript(head, ['a: create -e /e', ...lines, 'check: /e exists on s3']).cause).toContain('timeout 8 s');
 });

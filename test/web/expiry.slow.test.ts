@@ -78,7 +78,7 @@ test("an isolated leader only proposes to expire a session, and Inspect says why
   performClick(session, '{"isolate":"leader"}', session.time);
   moveTo(session, { time: session.time + 15_000_000 });
   expect(explained(session, 'session-expired').facts).toContain(
-    "s3 can't reach a quorum, so the session stays alive unless this proposal commits later.",
+    "s3 can't reach a quorum, so this proposal has no effect unless it commits later.",
   );
 });
 
