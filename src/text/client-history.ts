@@ -30,7 +30,7 @@ export const CLIENT_HISTORY_TEXT = {
   finished: 'is disconnected after the last reply',
   summary: (name: string, sessions: number, calls: number, losses: number, warnings: number): string =>
     `${name}: ${pluralize(sessions, 'session')}, ${pluralize(calls, 'request')}, ${pluralize(losses, 'lost connection')}, ${warnings === 0 ? 'no warnings' : pluralize(warnings, 'warning')}`,
-  neverCommitted: 'The expiry is never committed, so the session survives.',
+  neverCommitted: 'The expiry is never committed, so it has no effect.',
   call: (operation: string, answer: string | null, us: number): string =>
     shortenLongWords(answer === null ? `${operation} → no reply` : `${operation} → ${answer} (${timeSpanText(us)})`),
   missed: (path: string, change: ZnodeChange, changes: string): string =>

@@ -132,7 +132,7 @@ export const INSPECTOR_TEXT = {
     identity: 'Authenticated as',
     timeout: 'Timeout',
     expires: 'Expires',
-    lastHeardFrom: (server: string): string => `Last heard by ${server}`,
+    lastHeardFrom: (server: string): string => `Heartbeat at ${server}`,
     known: 'Known to',
     seen: 'Last zxid seen',
     holds: 'Holds',

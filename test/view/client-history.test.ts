@@ -92,6 +92,19 @@ test('a polling application has a short history that includes each new error', (
   ]);
 });
 
+test('a count of calls has the time of the last one that it counts', () => {
+  const call = (at: number): NarrationLine => {
+    const text = at < 5 ? 'set /a → ok (3 ms)' : 'set /a → no reply';
+    return { event: at, at, kind: 'call', text, reasons: [] };
+  };
+  const history = condenseHistory([0, 1, 2, 3, 4, 5, 6].map(call));
+  expect(history.slice(3).map(({ at, text }) => `${at} ${text}`)).toEqual([
+    '4 set /a 2 more times',
+    '5 set /a → no reply',
+    '6 set /a → no reply',
+  ]);
+});
+
 function condensedHistory(settings: string, script: string): string[] {
   const book = bookOf(
     openRun(

@@ -9,7 +9,7 @@ import type { NarrationLine } from './history.ts';
 /** Maximum number of similar calls listed between two other lines of the history. */
 const SIMILAR_CALLS_MAX = 3;
 
-/** Lists the first of each kind of repeat. One line of kind `more`, at the end of the group, counts the rest. */
+/** Lists the first of each kind of repeat. One line of kind `more`, at the time of the last, counts the rest. */
 export function condenseHistory(lines: readonly NarrationLine[]): readonly NarrationLine[] {
   return foldCallsAndAttempts(foldReconnects(lines));
 }
@@ -39,36 +39,35 @@ function foldReconnects(lines: readonly NarrationLine[]): readonly NarrationLine
 /** Lists each reason for a failed attempt once, and the first few calls of each kind. */
 function foldCallsAndAttempts(lines: readonly NarrationLine[]): readonly NarrationLine[] {
   const shown: NarrationLine[] = [];
-  const calls = new Map<string, number>();
-  const reasons = new Set<string>();
-  let attempts = 0;
-  const endGroup = (last: NarrationLine | undefined): void => {
-    if (last === undefined) return;
-    for (const [key, times] of calls) {
-      if (times > SIMILAR_CALLS_MAX) shown.push(countLine(last, WORDS.again(key, times - SIMILAR_CALLS_MAX)));
-    }
-
-    if (attempts > reasons.size) shown.push(countLine(last, WORDS.failsAgain(attempts - reasons.size, reasons.size)));
-    calls.clear();
-    reasons.clear();
-    attempts = 0;
-  };
-
+  let start = 0;
   for (const [i, line] of lines.entries()) {
-    const key = groupKeyOf(line);
-    if (line.kind === 'call') {
-      calls.set(key, (calls.get(key) ?? 0) + 1);
-      if ((calls.get(key) ?? 0) > SIMILAR_CALLS_MAX) continue;
-    } else if (line.kind === 'attempt') {
-      attempts += 1;
-      if (reasons.has(key)) continue;
-      reasons.add(key);
-    } else endGroup(lines[i - 1]);
-    shown.push(line);
+    if (line.kind === 'call' || line.kind === 'attempt') continue;
+    shown.push(...foldGroup(lines.slice(start, i)), line);
+    start = i + 1;
   }
 
-  endGroup(lines.at(-1));
-  return shown;
+  return [...shown, ...foldGroup(lines.slice(start))];
+}
+
+function foldGroup(lines: readonly NarrationLine[]): NarrationLine[] {
+  const kinds = Map.groupBy(lines, groupKeyOf);
+  const attempts = lines.filter(({ kind }) => kind === 'attempt');
+  const reasons = new Set(attempts.map(groupKeyOf)).size;
+
+  return lines.flatMap((line) => {
+    const key = groupKeyOf(line);
+    const similar = kinds.get(key) ?? [];
+    if (line.kind === 'call') {
+      if (similar.slice(0, SIMILAR_CALLS_MAX).includes(line)) return [line];
+      return line === similar.at(-1) ? [countLine(line, WORDS.again(key, similar.length - SIMILAR_CALLS_MAX))] : [];
+    }
+
+    const repeats = line === attempts.at(-1) ? attempts.length - reasons : 0;
+    return [
+      ...(line === similar[0] ? [line] : []),
+      ...(repeats > 0 ? [countLine(line, WORDS.failsAgain(repeats, reasons))] : []),
+    ];
+  });
 }
 
 function countLine({ event, at }: NarrationLine, text: string): NarrationLine {
