@@ -70,6 +70,15 @@ test('a follower that has lost its leader drops its clients, also among five ser
   ]);
 });
 
+test("a connection that a fault has just reset isn't blamed on its server's shutdown", () => {
+  const { connections } = play('kill: leader').eventLog;
+  const shutdown = connections.changes.find(({ kind }) => kind === 'close');
+  const changes = [{ ...shutdown, why: 'lose-reply' }, shutdown];
+
+  const { closed } = connectionHistoryUpTo({ ...connections, changes }, Infinity);
+  expect(closed.get(shutdown.link).why).toBe('lose-reply');
+});
+
 test("a pause after the server has hung up isn't blamed", () => {
   const { accounts } = play('link: { from: s1, to: alice, latency: 300ms }, kill: s3, wait: 100ms, pause: s1');
   expect(accounts.at(-1)).toBe('s1 left the quorum after s3 was killed');

@@ -178,6 +178,8 @@ function applyChange(history: ConnectionHistory, change: ConnectionChange): void
   history.changes.push(change);
   if (change.kind === 'client') history.clients.set(change.node, change.connection);
   else if (change.kind === 'close') {
+    // A server may also close a connection that a fault has just reset.
+    if (history.closed.has(change.link)) return;
     history.closed.set(change.link, { ...change, servedAt: history.serving.get(change.node) ?? null });
   } else applyServerNote(history, change.event, change.node, change.note);
 }
