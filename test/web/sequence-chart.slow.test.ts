@@ -306,3 +306,9 @@ test.for(['services/barrier', 'basics/ephemeral-znode'])(
     }
   },
 );
+
+test("an expiry's chart doesn't say that a heartbeat reached a later leader", () => {
+  const faults = '{ kill: s3 }, { until: new leader }, { wait: 15s }';
+  const rows = print(atLast(playTo(script(faults), 20), 'expiry')).join('\n');
+  expect(rows).toMatch(/last heartbeat to reach s3 \| alice→s3/);
+});

@@ -39,7 +39,7 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
     return messageRow(
       [message],
       isOwn
-        ? FACT_TEXT.lastWord(packetWords(message.packet), names.node(node))
+        ? FACT_TEXT.lastWord(packetWords(message.packet), names.node(heard?.node ?? contact.node))
         : FACT_TEXT.vouches(names.node(contact.learner), client),
     );
   });
