@@ -72,11 +72,11 @@ test('a follower that has lost its leader drops its clients, also among five ser
 
 test("a connection that a fault has just reset isn't blamed on its server's shutdown", () => {
   const { connections } = play('kill: leader').eventLog;
-  const shutdown = connections.changes.find(({ kind }) => kind === 'close');
+  const shutdown = connections.changes.find((change) => change.kind === 'close')!;
   const changes = [{ ...shutdown, why: 'lose-reply' }, shutdown];
 
   const { closed } = connectionHistoryUpTo({ ...connections, changes }, Infinity);
-  expect(closed.get(shutdown.link).why).toBe('lose-reply');
+  expect(closed.get(shutdown.link)!.why).toBe('lose-reply');
 });
 
 test("a pause after the server has hung up isn't blamed", () => {
