@@ -38,15 +38,15 @@ function foldReconnects(lines: readonly NarrationLine[]): readonly NarrationLine
 
 /** Lists each reason for a failed attempt once, and the first few calls of each kind. */
 function foldCallsAndAttempts(lines: readonly NarrationLine[]): readonly NarrationLine[] {
-  const shown: NarrationLine[] = [];
+  const shown: NarrationLine[][] = [];
   let start = 0;
   for (const [i, line] of lines.entries()) {
     if (line.kind === 'call' || line.kind === 'attempt') continue;
-    shown.push(...foldGroup(lines.slice(start, i)), line);
+    shown.push(foldGroup(lines.slice(start, i)), [line]);
     start = i + 1;
   }
 
-  return [...shown, ...foldGroup(lines.slice(start))];
+  return [...shown, foldGroup(lines.slice(start))].flat();
 }
 
 function foldGroup(lines: readonly NarrationLine[]): NarrationLine[] {
