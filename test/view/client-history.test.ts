@@ -175,3 +175,25 @@ test('the expiry of a session that no client received names neither an owner nor
     's3 has had no heartbeat since it started tracking the session.',
   ]);
 });
+
+test('a history can have more different calls than a function can have arguments', { tags: ['full'] }, () => {
+  const calls = Array.from({ length: 200_000 }, (_, at): NarrationLine => {
+    return { event: at, at, kind: 'call', text: `get /${at}/a → no reply`, reasons: [] };
+  });
+  const lost: NarrationLine = { event: 2e5, at: 2e5, kind: 'news', text: 'loses its connection', reasons: [] };
+  expect(condenseHistory([...calls, lost])).toHaveLength(200_001);
+});
+
+test("an isolated leader's expiry has no effect", () => {
+  const text = `
+name: void expiry
+ensemble: { servers: 5 }
+clients: [{ name: alice, timeout: 40s }]
+script: [until: all serving, alice: create -e /a 1, isolate: leader, expire: alice, wait: 15s, alice: get /a]
+`;
+
+  const history = clientHistory(bookOf(openRun(parseScenario(text, 'void.yaml'))), 'alice') ?? [];
+  expect(history.filter(({ kind }) => kind === 'expiry')).toEqual([]);
+  expect(history.flatMap(({ reasons }) => reasons)).toContain('The expiry is never committed, so it has no effect.');
+  expect(history.findLast(({ kind }) => kind === 'call')?.text).toMatch(/^get \/a → "1"/);
+});

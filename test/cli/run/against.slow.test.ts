@@ -3,8 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Terminal } from '../../../src/cli/io/terminal.ts';
 import { compareChecks, compareMeasurements } from '../../../src/cli/run/against/compare.ts';
 import { changeJson } from '../../../src/cli/run/against/json.ts';
+import { formatChange } from '../../../src/cli/run/against/report.ts';
 import { CRASHED_RUN, type SideRun } from '../../../src/cli/run/against/side.ts';
 import { describeCredit } from '../../../src/search/effect/effect-text.ts';
 import { zablab } from '../../support/command-line.ts';
@@ -53,6 +55,17 @@ test('a change that commits nothing is named under the verdict, although no chec
   const never = save('never.mjs', 'export const commits = () => false;');
   const { out } = await zablab(['run', save('a.yaml', WRITING), '--bug', never, '--against', 'original']);
   expect(out.split('\n')[1]).toMatch(/^With your change, .*throughput falls to zero\.$/);
+});
+
+test("a throughput that the original didn't measure can't fall to zero", async () => {
+  const never = save('never.mjs', 'export const commits = () => false;');
+  const { out } = await zablab(['run', save('a.yaml', WRITING), '--bug', never, '--against', 'original', '--json']);
+  const json = changeJson.parse(JSON.parse(out));
+  const terminal = { colors: { bold: String, red: String } } as unknown as Terminal;
+  expect(formatChange(json, terminal).answer).toContain('falls to zero');
+
+  for (const { original } of json.measurements) Object.assign(original.lowest, { value: null });
+  expect(formatChange(json, terminal).answer).not.toContain('falls to zero');
 });
 
 test("a measurement's command checks durability if its run violates that", async () => {
