@@ -18,6 +18,7 @@ import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts'
 import { dataSteps, reflectedSteps, traceCheck } from './data-steps.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { findExpiredZnodes } from './expiries.ts';
+import { withExpiryFaults } from './expiry-faults.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
@@ -87,7 +88,10 @@ export function explainApplication(
     ...failed.sentences,
   ];
 
-  return { steps: [...steps, { ...failed, sentences }], marks: item === null ? [] : itemMarks(evidence, item) };
+  return {
+    steps: [...withExpiryFaults(evidence, steps), { ...failed, sentences }],
+    marks: item === null ? [] : itemMarks(evidence, item),
+  };
 }
 
 /** A fault can be needed without hitting any of the steps' calls, such as by changing their timing. */
