@@ -19,7 +19,7 @@ import { openHuntRunner, runCanary, runChunks, type Original } from './chunks.ts
 import type { HuntJson } from './json.ts';
 import { mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
-import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
+import { parseHuntOptions, requestedSeeds, type HuntFlags, type HuntOptions } from './options.ts';
 import { isFromThisBuild, runningBuildId } from './other-builds.ts';
 import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolder } from './output-directory.ts';
 import { bestChangedRun, findChangedRun, replayCounterexamples, type ChangedRunJson } from './replays.ts';
@@ -53,7 +53,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
 
   const saved = flags.resume === true && flags.out !== undefined ? readSavedHuntIfValid(flags.out) : null;
   const target = await readHuntTarget(named, flags, saved, terminal);
-  const options = parseHuntOptions(flags, target.base);
+  const options = parseHuntOptions(inheritSeeds(flags, saved), target.base);
   if (flags.out !== undefined && flags.resume !== true) {
     assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
   }
@@ -70,6 +70,12 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
 
   const code = reportHunt(json, request, terminal);
   return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;
+}
+
+/** A hunt that stopped partway through its seeds continues with them, unless the user names others. */
+function inheritSeeds(flags: HuntFlags, saved: HuntJson | null): HuntFlags {
+  if (saved === null || saved.seeds === null || saved.complete || requestedSeeds(flags) !== null) return flags;
+  return { ...flags, seeds: `${saved.seeds.first}..${saved.seeds.last}` };
 }
 
 /** A resumed hunt keeps its strategy, which may have been the default of an earlier version. */

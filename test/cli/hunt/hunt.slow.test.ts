@@ -304,6 +304,17 @@ test('hunt --resume gets the same results as an uninterrupted hunt', async () =>
   expect(other).toMatchObject({ code: 2, err: expect.stringContaining('strategy episodes') });
 });
 
+test('hunt --resume keeps the seeds of an unfinished hunt, but not those of a finished one', async () => {
+  const out = newFolder();
+  const hunt = async (...argv: string[]) =>
+    JSON.parse((await zablab(['hunt', '--strategy', 'episodes', '--json', ...ALONE, '--out', out, ...argv])).out);
+  const stopped = { ...(await hunt('--seeds', '1001..1002')), seeds: { first: 1001, last: 1004 }, complete: false };
+  writeFileSync(join(out, 'hunt.json'), JSON.stringify(stopped));
+
+  expect(await hunt('--resume')).toMatchObject({ runs: 4, complete: true, seeds: stopped.seeds });
+  expect(await hunt('--resume', '--budget', '1s')).toMatchObject({ seeds: null });
+});
+
 test('hunt prints its counterexamples when it cannot write to the output directory', async () => {
   const out = newFolder();
   symlinkSync(join('missing', 'hunt.json'), join(out, 'hunt.json'));
