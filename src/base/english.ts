@@ -32,3 +32,8 @@ export function thereIsNo(noun: string): string {
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
+
+/** Ends a sentence, unless it already ends with a mark, as a user's own words may. */
+export function withPeriod(text: string): string {
+  return /[.!?…]$/.test(text) ? text : `${text}.`;
+}

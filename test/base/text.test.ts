@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { withPeriod } from '../../src/base/english.ts';
 import { compareText, editDistance, closestMatch } from '../../src/base/text.ts';
 
 test('strings compare by UTF-16 code unit', async () => {
@@ -33,4 +34,14 @@ test('nearest returns the closest match for a typo, or null if none is close', (
   expect(closestMatch('rum', ['rub', 'run'])).toBe('rub');
   expect(closestMatch('zookeeper', commands)).toBeNull();
   expect(closestMatch('', commands)).toBeNull();
+});
+
+test('a sentence gets a period only if it has no mark of its own', () => {
+  expect(['it failed', 'Did you mean sync?', 'Stop!', 'Done.', 'and so…'].map(withPeriod)).toEqual([
+    'it failed.',
+    'Did you mean sync?',
+    'Stop!',
+    'Done.',
+    'and so…',
+  ]);
 });

@@ -1,5 +1,5 @@
 /** The sentence above the timeline. Each one is a claim about the run, so it's built only from the view model's facts. */
-import { capitalize, joinWithAnd, pluralize } from '../../src/base/english.ts';
+import { capitalize, joinWithAnd, pluralize, withPeriod } from '../../src/base/english.ts';
 import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
@@ -290,7 +290,7 @@ export function asSentence(narration: string, run: RunInfo | null): string {
     run?.nodes.some(({ name }) => narration.startsWith(name) && !/\w/.test(narration.charAt(name.length))) === true;
   const text =
     startsWithName || !/^[a-z]+ /.test(narration) ? narration : narration.charAt(0).toUpperCase() + narration.slice(1);
-  return /[.!?…]$/.test(text) ? text : `${text}.`;
+  return withPeriod(text);
 }
 
 const VOTE_REASONS = {

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { joinWithAnd, pluralize } from '../../base/english.ts';
+import { joinWithAnd, pluralize, withPeriod } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
@@ -180,7 +180,7 @@ function describeFinding(
     isOwnDeparture(found)
       ? colors.yellow(`${OWN_DEPARTURE} (${found.property})`)
       : colors.red(hangingIndent(headlineText(found), columns)),
-    ...(sentence === '' ? [] : [indented(`${sentence}.`)]),
+    ...(sentence === '' ? [] : [indented(withPeriod(sentence))]),
     ...(mutations.length === 0 ? [] : [indented(`Cause: ${bugText(found)}`)]),
   ];
   if (request.quiet === true) return summary;

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { formatCount, pluralize } from '../../base/english.ts';
+import { formatCount, pluralize, withPeriod } from '../../base/english.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
 import { breaksScriptRule, SCRIPT_RULE_HEADLINES } from '../../explain/line/broken-rule.ts';
@@ -170,7 +170,7 @@ function describe(
   const { blame, steps } = runToCompletion(explainViolation(scenario, {}, violation));
   const lines = steps.map(
     ({ at, title, text, sequel }) =>
-      `${shortTimeText(at)}: ${[`${title}.`, text, sequel].filter((each) => each !== '').join(' ')}`,
+      `${shortTimeText(at)}: ${[withPeriod(title), text, sequel].filter((each) => each !== '').join(' ')}`,
   );
 
   return { ...summary, account: { blame, steps: lines } };

@@ -2,6 +2,7 @@
  * Picks the caption. Playback chooses its own, and a run that isn't playing describes the current step or event, or
  * else the state.
  */
+import { withPeriod } from '../../../src/base/english.ts';
 import { isUsersRequest } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { EVENTS_MAX } from '../../protocol/protocol.ts';
@@ -24,7 +25,7 @@ export function currentCaption(state: State): string {
   const { vote } = live;
   const step = live.progress.current;
   const title = revealedExplanation(state)?.steps.findLast(({ event }) => event === cursor.event)?.title;
-  if (title !== undefined) return /[.!?]$/.test(title) ? title : `${title}.`;
+  if (title !== undefined) return withPeriod(title);
   if (cursor.event === 0) return CAPTION_TEXT.start;
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
 
