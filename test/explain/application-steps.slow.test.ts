@@ -247,23 +247,23 @@ export async function backup(zk) {
   const { text } = await zk.get('/owner');
   zk.assert(text === 'backup', \`\${text} owns it\`);
 }`;
-const PRIMARY_SET = { type: 'OP', client: 'primary', op: 'set' };
+const replica2ARY_SET = { type: 'OP', client: 'primary', op: 'set' };
 const CUT = { cut: 'primary <> backup' };
 
 test.for([
-  ['will hold', 3, [{ hold: PRIMARY_SET }, CUT, { wait: '3s' }, { release: PRIMARY_SET }]],
-  ['will hold', 5, [{ hold: PRIMARY_SET, for: '3s' }, { pause: 'backup', for: '1ms' }, CUT]],
-  ['will delay', 3, [CUT, { delay: { ...PRIMARY_SET, by: '1500ms' } }]],
+  ['will hold', 3, [{ hold: replica2ARY_SET }, CUT, { wait: '3s' }, { release: replica2ARY_SET }]],
+  ['will hold', 5, [{ hold: replica2ARY_SET, for: '3s' }, { pause: 'backup', for: '1ms' }, CUT]],
+  ['will delay', 3, [CUT, { delay: { ...replica2ARY_SET, by: '1500ms' } }]],
   [
     'is held',
     3,
     [
       { until: 'primary reports sending true' },
       { until: 'OP from primary to all in flight' },
-      { hold: { ...PRIMARY_SET, inFlight: true } },
+      { hold: { ...replica2ARY_SET, inFlight: true } },
       CUT,
       { wait: '1500ms' },
-      { release: PRIMARY_SET },
+      { release: replica2ARY_SET },
     ],
   ],
 ] as const)(
@@ -400,4 +400,45 @@ test.for([
       zk.onCall(async () => { try { await zk.create('/gone/a'); } catch { ${pause} } return 'done'; });
     }`);
   expect(JSON.stringify(steps).includes('Then store answers')).toBe(isTold);
+});
+
+test("a call that names no item isn't said to be missing for one", () => {
+  const source = `import { eachSession, ignore, own } from 'zablab';
+    export async function replica(zk) {
+      const id = zk.name + '-' + crypto.randomUUID().slice(0, 6);
+      const others = ['replica1', 'replica2', 'replica3'].filter((name) => name !== zk.name);
+      let counter = 0;
+      zk.onCall((value) => { counter = Math.max(counter, value); return id; });
+      await eachSession(zk, async () => {
+        await zk.create('/isr', JSON.stringify([id])).catch(ignore('NODEEXISTS'));
+        while (!(await zk.get('/isr')).text.includes(id)) await zk.sleep(500);
+        await own(zk, '/primary');
+        for (;;) {
+          const invoice = ++counter;
+          const acks = await Promise.all(others.map((name) => zk.call(name, invoice).catch(() => null)));
+          await zk.set('/isr', JSON.stringify([id, ...acks.filter(Boolean)]));
+          await zk.call('books', invoice);
+          await zk.sleep(700);
+        }
+      });
+    }
+    export function books(zk) {
+      const seen = new Set();
+      zk.onCall((invoice) => { zk.assert(!seen.has(invoice), 'issued twice'); seen.add(invoice); });
+    }`;
+  const clients = [
+    { name: 'replica', count: 3, run: 'replica', timeout: '6s' },
+    { name: 'books', run: 'books' },
+  ];
+  const script = [
+    { wait: '5s' },
+    { cut: ['replica2 <> replica1', 'replica2 <> replica3'], for: '2500ms' },
+    { wait: '3s' },
+    { kill: 'replica2' },
+    { wait: '15s' },
+  ];
+  const text = textOf(source, { clients, script });
+
+  expect(text).toMatch(/call books \d+\D[^]*issued twice/);
+  expect(text).not.toContain('No process reaches');
 });

@@ -9,7 +9,7 @@ import type { ViolationEvidence } from './evidence.ts';
 import type { FailedCheck } from './failed-check.ts';
 import type { FaultHit } from './fault-hits.ts';
 import type { Item } from './items.ts';
-import { isAction, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 
 export interface HarmedItem extends Item {
   readonly hits: readonly FaultHit[];
@@ -80,7 +80,20 @@ function findDeviant(evidence: ViolationEvidence, check: FailedCheck, all: reado
   if (lost === undefined || lost === null) return null;
 
   const missing = model?.effects.find((call) => !lost.calls.some((own) => siteOf(own) === siteOf(call)));
-  return { ...lost, missing };
+  return missing === undefined || mayHaveReached(evidence, all, lost, missing) ? lost : { ...lost, missing };
+}
+
+/** Whether such a call was made since the item appeared, and nothing says that it was for another one. */
+function mayHaveReached(
+  evidence: ViolationEvidence,
+  all: readonly Item[],
+  { calls }: Item,
+  missing: ProgramCall,
+): boolean {
+  const assigned = new Set(all.flatMap((item) => item.calls));
+  return listProgramCalls(evidence).some(
+    (call) => call.sent.event > calls[0].sent.event && siteOf(call) === siteOf(missing) && !assigned.has(call),
+  );
 }
 
 function isEffect(call: ProgramCall, { reads, peers, inputs }: FailedCheck): boolean {
