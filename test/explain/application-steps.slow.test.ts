@@ -442,3 +442,18 @@ test("a call that names no item isn't said to be missing for one", () => {
   expect(text).toMatch(/call books \d+\D[^]*issued twice/);
   expect(text).not.toContain('No process reaches');
 });
+
+test.for(['', 'zk.open();'])("a disconnection dates from the lost connection, whatever follows: '%s'", (reopen) => {
+  const source = `export async function app(zk) {
+    await zk.create('/me', '', { ephemeral: true });
+    await zk.sessionEnd();
+    ${reopen}
+    await zk.sleep(1e6);
+  }`;
+  const script = [{ wait: '2s' }, { cut: 'all > app' }, { wait: '9s' }];
+  const rest = { ensemble: { servers: 5 }, until: '11s', script, eventually: ['app reports done 1'] };
+
+  const [, since, end] =
+    /disconnected since (\S+) s, and gave up on the session at (\S+) s/.exec(textOf(source, rest)) ?? [];
+  expect(Number(end) - Number(since)).toBeGreaterThan(1);
+});

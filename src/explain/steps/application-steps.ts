@@ -466,13 +466,13 @@ function awarenessSentences(
   paths: readonly string[],
 ): string[] {
   const { history, names } = evidence;
-  const state = latestNote(history, 'client-state', node, event);
-  if (state === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > state.event) return [];
+  const states = notesOfType(history, 'client-state').filter((each) => each.node === node && each.event <= event);
+  const [connected, loss, ...later] = states.slice(states.findLastIndex(({ note }) => note.state === 'CONNECTED'));
+  if (connected === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > connected.event) return [];
 
   const who = names.node(node);
-  const hasGivenUp = state.note.why === 'session-timeout';
-  const loss = hasGivenUp ? latestNote(history, 'client-state', node, state.event - 1) : state;
-  const givingUp = hasGivenUp ? `, and gave up on the session at ${shortTimeText(state.at)}` : '';
+  const end = later.find(({ note }) => note.why === 'session-timeout');
+  const givingUp = end === undefined ? '' : `, and gave up on the session at ${shortTimeText(end.at)}`;
   const sentences =
     loss?.note.state === 'CONNECTING'
       ? [`${who} has been disconnected since ${shortTimeText(loss.at)}${givingUp}.`]
