@@ -31,7 +31,7 @@ export function canResume(earlier: HuntJson, requested: HuntJson): boolean {
  */
 export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): void {
   if (!canResume(earlier, requested)) {
-    const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}.`;
+    const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}. Repeat the command that started it, with its scenario and options, and add --resume.`;
     throw new InputError({ file: '--resume', line: 0, column: 0 }, message);
   }
 

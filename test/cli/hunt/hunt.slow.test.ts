@@ -301,7 +301,7 @@ test('hunt --resume gets the same results as an uninterrupted hunt', async () =>
   expect(resumed).toMatchObject({ runs, events, coverage, faults, syncs, complete, seeds: { first: 1, last: 18 } });
   expect(readdirSync(part)).toEqual(['hunt.json']);
   const other = await zablab(['hunt', '--strategy', 'random', '--seeds', '1..18', ...ALONE, '--out', part, '--resume']);
-  expect(other).toMatchObject({ code: 2, err: expect.stringContaining('strategy episodes') });
+  expect(other).toMatchObject({ code: 2, err: expect.stringMatching(/strategy episodes[^]*Repeat\s+the/) });
 });
 
 test('hunt --resume keeps the seeds of an unfinished hunt, but not those of a finished one', async () => {
