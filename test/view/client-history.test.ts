@@ -189,7 +189,7 @@ test("an isolated leader's expiry has no effect", () => {
 name: void expiry
 ensemble: { servers: 5 }
 clients: [{ name: alice, timeout: 40s }]
-script: [until: all serving, alice: create -e /a 1, isolate: leader, expire: alice, wait: 15s, alice: get /a]
+script: [until: all serving, alice: create -e /a 1, isolate: leader, expire: alice, wait: 35s, alice: get /a]
 `;
 
   const history = clientHistory(bookOf(openRun(parseScenario(text, 'void.yaml'))), 'alice') ?? [];
