@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { listTestFiles } from '../../test/support/tiers.ts';
 
-/** A tagged test, a sampled check, or generated inputs, which another seed changes. */
-const FURTHER_CASES = /tags: \['full'\]|\/sample\.ts'|from 'fast-check'/;
+/** A sampled check, or generated inputs, which another seed changes. */
+const FURTHER_CASES = /\/sample\.ts'|from 'fast-check'/;
 const RELATIVE_IMPORT = /(?<=from ')\.[^']*\.ts(?=')/g;
 
 /** Returns the files whose paths contain one of the names. Without names, returns those that have more than CI runs. */

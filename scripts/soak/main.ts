@@ -1,4 +1,4 @@
-// `npm run soak`: runs the tests and cases that CI leaves out, until the time is up. It keeps no progress.
+// `npm run soak`: runs the tests with new seeds and larger samples, until the time is up. It keeps no progress.
 
 import { fork } from 'node:child_process';
 import { once } from 'node:events';

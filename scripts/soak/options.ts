@@ -16,7 +16,7 @@ const DEFAULT_MINUTES = 30;
 
 export const USAGE = `Usage: npm run soak -- [NAME...] [options]
 
-Runs the tests and cases that CI leaves out, in an order that the seed picks, until the time is up.
+Runs the tests with new seeds and larger samples, in an order that the seed picks, until the time is up.
 
   NAME           run only the files whose paths contain NAME, to their end
   --minutes N    stop after N minutes (default without a NAME: ${DEFAULT_MINUTES})

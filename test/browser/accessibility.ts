@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type axe from 'axe-core';
 import type { Page } from 'playwright-core';
-import { IS_FULL_RUN } from '../support/sample.ts';
+import { IS_SOAK } from '../support/sample.ts';
 
 const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
@@ -20,7 +20,7 @@ export async function accessibilityViolations(
   if (part !== null) await page.locator(part).first().waitFor({ state: 'attached' });
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(SOURCE);
 
-  const skipsContrast = !IS_FULL_RUN && part === null && rules === null;
+  const skipsContrast = !IS_SOAK && part === null && rules === null;
   const options: axe.RunOptions = {
     resultTypes: ['violations'],
     ...(rules === null ? {} : { runOnly: rules }),

@@ -36,7 +36,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'Code widens the side pane and keeps the focus, a znode opens Inspect, and the servers bring Logs',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(900, 'apps/master-failover', LAPTOP);
       const sideWidth = async () => Math.round((await region(page, 'Side pane').boundingBox())!.width);
@@ -58,7 +58,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test.for([LAPTOP, PHONE])(
     'every fault and its repair are in view, and no card moves ($viewport.width px)',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async (options) => {
       const page = await openAt(1500, 'apps/configuration', {
         ...options,
@@ -83,7 +83,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('an option’s switch replays the same faults without opening Code', { tags: ['full'] }, async () => {
+  test('an option’s switch replays the same faults without opening Code', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'apps/master-failover', LAPTOP);
     await page.getByRole('button', { name: /^Freeze it/ }).click();
     await page.getByRole('button', { name: 'Unfreeze master1' }).waitFor();

@@ -15,7 +15,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open(FAILOVER, LAPTOP);
       await openPanel(page, 'Code');
@@ -43,7 +43,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('Stop opens the bug that is being minimized', { tags: ['full'] }, async () => {
+  test('Stop opens the bug that is being minimized', { tags: ['release'] }, async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
     await openPanel(page, 'Code');
     await page.locator('.try-bar .ui-switch').click();
@@ -54,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
     await status(page, 'This run shows it');
   });
 
-  test("Find a bug counts its runs, and Stop says what it didn't try", { tags: ['full'] }, async () => {
+  test("Find a bug counts its runs, and Stop says what it didn't try", { tags: ['release'] }, async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
     await openPanel(page, 'Code');
     await button(page, 'Find a bug').click();
@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a new application is one draft with its scenario, takes a file, and shows a silent error',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open(FAILOVER, LAPTOP);
       await button(page, 'Master failover').click();
@@ -150,7 +150,7 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'application-broken-phone');
   });
 
-  test("the manual's application opens with its program", { tags: ['full'] }, async () => {
+  test("the manual's application opens with its program", { tags: ['release'] }, async () => {
     const page = await bench.openWindow('#docs=applications', LAPTOP);
     await button(page, 'Open in workbench').click();
     await openPanel(page, 'Code');
@@ -159,7 +159,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'only a run with programs loads the interpreter, and the home page leads to one',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.browser.newPage(LAPTOP);
       const loaded: string[] = [];
@@ -175,7 +175,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('on a phone, Code completes the API and marks a syntax error', { tags: ['full'] }, async () => {
+  test('on a phone, Code completes the API and marks a syntax error', { tags: ['release'] }, async () => {
     const page = await bench.open(FAILOVER, { viewport: { width: 390, height: 664 }, colorScheme: 'dark' });
     await page.getByRole('tab', { name: 'Code' }).click();
     await line(page, 'import type').click();
@@ -193,7 +193,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a scenario dropped with its program runs, and an endless built-in call leaves the page usable',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open(FAILOVER, LAPTOP);
       const files = {
@@ -214,7 +214,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('an error goes away when its edit is undone', { tags: ['full'] }, async () => {
+  test('an error goes away when its edit is undone', { tags: ['release'] }, async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
     await openPanel(page, 'Code');
     await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));

@@ -62,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'if the search fails, a phone shows the first difference with the runs stacked',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
       await page.route('**/job-worker-*.js', (route) => route.abort());
@@ -94,7 +94,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a run can be compared with another seed, and a time in the table moves the cursor',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(700, 'failures/leader-crash');
       await page.keyboard.press('c');
@@ -107,7 +107,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a comparison leads with the card of each run', { tags: ['full'] }, async () => {
+  test('a comparison leads with the card of each run', { tags: ['release'] }, async () => {
     const page = await openAt(1000, 'basics/live-ensemble', {
       viewport: { width: 1366, height: 650 },
       reducedMotion: 'reduce',
@@ -132,7 +132,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
   });
 
-  test('two branches with different actions can be compared', { tags: ['full'] }, async () => {
+  test('two branches with different actions can be compared', { tags: ['release'] }, async () => {
     const page = await openAt(700);
     for (const name of ['s1', 's2']) {
       await page.getByRole('slider', { name: 'Event' }).fill('650');

@@ -54,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#learn');
       await link(page, 'Start lesson 1').click();
@@ -97,7 +97,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a syntax error is marked before grading, and the report's place leads to its line",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs=sync');
       await write(page, '// one\nconst x = ;\n// three');
@@ -117,7 +117,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "lab 0's scenarios can be read, and both its runs and the home page lead back to it",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs=happen');
       await press(page, 'Scenarios');
@@ -138,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("lab 5's other files can be read, but not edited", { tags: ['full'] }, async () => {
+  test("lab 5's other files can be read, but not edited", { tags: ['release'] }, async () => {
     const page = await open('#labs=repair');
     await press(page, 'shop.ts');
     await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
@@ -188,7 +188,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  test("Protocol shows a follower saving the leader's history under Synchronization", { tags: ['full'] }, async () => {
+  test("Protocol shows a follower saving the leader's history under Synchronization", { tags: ['release'] }, async () => {
     const page = await open(lessonAddress('lessons/on-two-disks', 1));
     await dropText(page, PROTOCOL_LESSON);
     await page.getByRole('button', { name: 'The history' }).waitFor();

@@ -30,7 +30,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'on a laptop, the picture has the room, also with five servers, and a fault turns nothing red',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=basics/one-write', LAPTOP);
       await button(page, '3 servers').click();
@@ -54,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a phone’s first screen offers Story and the demonstrations, and no card covers their picture',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=basics/live-group', PHONE);
       await page.getByRole('tab', { name: 'Story' }).waitFor();
@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'Logs shows a repair in columns that stay still, and Story says each step once',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=basics/live-ensemble', LAPTOP);
       await button(page, 'Log repair').click();
@@ -94,7 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a scenario opens at its subject', { tags: ['full'] }, async () => {
+  test('a scenario opens at its subject', { tags: ['release'] }, async () => {
     const page = await open('#s=failures/long-absence', LAPTOP);
     await page.locator('.story-summary', { hasText: 'set /a 8' }).waitFor();
   });
@@ -122,7 +122,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.scene-sign.is-x[aria-label*=lost]').waitFor();
   });
 
-  test('a card keeps three buttons and a menu, and says when rows are out of view', { tags: ['full'] }, async () => {
+  test('a card keeps three buttons and a menu, and says when rows are out of view', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 520 } });
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();

@@ -62,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the card opens a takeover in Story, which fits a laptop beside Logs and Znodes, and Share saves it whole',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
       await runCommand(page, 'kill: leader', /kill: leader/);
@@ -104,7 +104,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a write's arrows are labeled at the default height, and a long delay is on its row",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(5);
       await dropText(page, SLOW_LINKS);
@@ -146,7 +146,7 @@ suite('browser', findChromium(), (chromium) => {
     await moves(page, here);
   });
 
-  test("W shows an event's causes, and the View menu hides a line", { tags: ['full'] }, async () => {
+  test("W shows an event's causes, and the View menu hides a line", { tags: ['release'] }, async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await page.keyboard.press('w');
     await page.getByRole('button', { name: 'View' }).click();
@@ -158,7 +158,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'Whole run and Metrics fit the pane, highlight the selection, and are accessible',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
       await showLanes(page);

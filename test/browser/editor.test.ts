@@ -117,7 +117,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => shown(page)).toMatch(/- until: all serving\s+- alice: create \/cfg v1/);
   });
 
-  test('a dropped file with an error opens in the editor without a notice', { tags: ['full'] }, async () => {
+  test('a dropped file with an error opens in the editor without a notice', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await dropText(page, 'name: mine\nscript:\n  - kil: s1\n');
     await page.getByRole('alert').getByText('Did you mean kill?').waitFor();
@@ -147,7 +147,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => shown(page)).toContain('name: My partition');
   });
 
-  test("a refused line doesn't inherit the result of the line that it was split from", { tags: ['full'] }, async () => {
+  test("a refused line doesn't inherit the result of the line that it was split from", { tags: ['release'] }, async () => {
     const page = await openAt(100);
     const resultsOn = (text: string) => page.locator('.cm-line', { hasText: text }).locator('.cm-result');
     await openScript(page);
@@ -190,7 +190,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => runningLine(page)).toContain('create /motd');
   });
 
-  test('the mark scrolls only an editor that nobody is using', { tags: ['full'] }, async () => {
+  test('the mark scrolls only an editor that nobody is using', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     const scrolled = () => page.locator('.cm-scroller').evaluate(({ scrollTop }) => scrollTop);
     await openScript(page);
@@ -214,7 +214,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await shown(page)).toMatch(/until: alice is connected\s+- alice: create/);
   });
 
-  test('completion continues a condition word by word', { tags: ['full'] }, async () => {
+  test('completion continues a condition word by word', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /k\n  - until: /k');
@@ -291,7 +291,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('name: Leader crash').waitFor();
   });
 
-  test('a local file can be opened', { tags: ['full'] }, async () => {
+  test('a local file can be opened', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     const [chooser] = await Promise.all([
@@ -311,7 +311,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'switching a line off reruns without it, and undo restores the original run and event',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(780, 'failures/leader-crash');
       const hash = await hashOf(page);
@@ -330,7 +330,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("Alt+Enter works on any of a line's rows", { tags: ['full'] }, async () => {
+  test("Alt+Enter works on any of a line's rows", { tags: ['release'] }, async () => {
     const page = await openAt(780, 'failures/leader-crash');
     await dropText(page, 'name: Two rows\nscript:\n  - kill: s1\n    for: 2s\n  - wait: 3s\n');
     await titled(page, 'Two rows').waitFor();
@@ -341,7 +341,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('checkbox', { name: 'wait: 3s', checked: true }).waitFor();
   });
 
-  test('a click can be undone like any other edit', { tags: ['full'] }, async () => {
+  test('a click can be undone like any other edit', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     const hash = await hashOf(page);
     await openScript(page);
@@ -380,7 +380,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Release 3.8.4' }).waitFor();
   });
 
-  test('a built-in scenario keeps its link and its switch through a choice', { tags: ['full'] }, async () => {
+  test('a built-in scenario keeps its link and its switch through a choice', { tags: ['release'] }, async () => {
     const page = await openAt(300, 'bugs/zookeeper-4643');
     await openScript(page);
     await page.getByRole('radio', { name: 'With the fix' }).click();
@@ -393,7 +393,7 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).getByText('mutations: []').waitFor({ state: 'detached' });
   });
 
-  test('Undo takes back an edit, and then the fix that was chosen before it', { tags: ['full'] }, async () => {
+  test('Undo takes back an edit, and then the fix that was chosen before it', { tags: ['release'] }, async () => {
     const page = await openAt(300, 'bugs/zookeeper-4643');
     await openScript(page);
     await page.getByRole('radio', { name: 'With the fix' }).click();
@@ -411,7 +411,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('radio', { name: 'With the bug', checked: true }).waitFor();
   });
 
-  test('Tab indents, and Escape before it leaves the editor', { tags: ['full'] }, async () => {
+  test('Tab indents, and Escape before it leaves the editor', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: mine\n');
@@ -423,7 +423,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
   });
 
-  test('axe finds no accessibility violations in the editor on a phone in dark mode', { tags: ['full'] }, async () => {
+  test('axe finds no accessibility violations in the editor on a phone in dark mode', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', {
       colorScheme: 'dark',
       viewport: { width: 390, height: 844 },

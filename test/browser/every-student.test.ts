@@ -66,7 +66,7 @@ async function stepForward(page: Page, steps: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('every page can be translated, fits 320 pixels, and starts at its heading', { tags: ['full'] }, async () => {
+  test('every page can be translated, fits 320 pixels, and starts at its heading', { tags: ['release'] }, async () => {
     const page = await open('#', QUADRUPLED);
     await startTranslator(page);
     await button(page, 'Kill the leader').press('Enter');
@@ -83,7 +83,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a translated run steps through every pane and its slides, and keeps its names',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
       await server(page, 's1').waitFor();
@@ -109,7 +109,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a challenge starts at its heading, and its replies and goal are announced once',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=lessons/who-brings-the-soup&step=8', DOUBLED);
       await startTranslator(page);
@@ -153,7 +153,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a lab announces its score and first mistake but no counts, and its editor shows the way out',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs=vote', QUADRUPLED);
       await startTranslator(page);
@@ -170,7 +170,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a service on Learn announces its steps', { tags: ['full'] }, async () => {
+  test('a service on Learn announces its steps', { tags: ['release'] }, async () => {
     const page = await open('#lessons=naming', DOUBLED);
     const demo = page.frameLocator('.course-opening iframe');
     await demo
@@ -187,7 +187,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('a zoomed failover has room for the picture and Story, with Next in view', { tags: ['full'] }, async () => {
+  test('a zoomed failover has room for the picture and Story, with Next in view', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', DOUBLED);
     await startTranslator(page);
     await button(page, 'Kill the leader').press('Enter');
@@ -206,7 +206,7 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('one switch turns off the single-key shortcuts, and stays off after a reload', { tags: ['full'] }, async () => {
+  test('one switch turns off the single-key shortcuts, and stays off after a reload', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await page.keyboard.press('?');
     await page.getByRole('switch', { name: 'Single-key shortcuts' }).press(' ');
@@ -219,7 +219,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('dialog').waitFor();
   });
 
-  test('forced colors keep the states of records, switches, tabs, and menus', { tags: ['full'] }, async () => {
+  test('forced colors keep the states of records, switches, tabs, and menus', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await page.emulateMedia({ forcedColors: 'active' });
     expect(await styleOf(page.locator('.log-legend .record[data-fill=applied]'), 'border-bottom-width')).toBe('3px');

@@ -35,7 +35,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'it opens at the failure, stays at that line through a save, and shows a mistake above the last good run',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const { page, save } = await follow(scenario('First'));
       await titled(page, 'First').waitFor();
@@ -90,7 +90,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a save doesn't replace an edit made in the browser, and the page never writes the file",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const { page, save, named, stop } = await follow(scenario('First'));
       await titled(page, 'First').waitFor();
@@ -115,7 +115,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a file that starts with a mistake runs once it is fixed', { tags: ['full'] }, async () => {
+  test('a file that starts with a mistake runs once it is fixed', { tags: ['release'] }, async () => {
     const { page, save } = await follow(scenario('First', 'kil: s2'));
     await notices(page).getByText('mine.yaml has a mistake', { exact: true }).waitFor();
     save(scenario('Fixed'));

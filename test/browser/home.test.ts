@@ -33,7 +33,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'clicking through the home page shows the whole introduction and where to go next',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open();
       await headline(page, HOME_TEXT.before.headline).waitFor();
@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await radio.evaluate((input) => getComputedStyle(input).accentColor)).not.toBe('auto');
   });
 
-  test('a server log that is dropped on the home page opens the incident report', { tags: ['full'] }, async () => {
+  test('a server log that is dropped on the home page opens the incident report', { tags: ['release'] }, async () => {
     const page = await open();
     await page.evaluate(() => {
       const dataTransfer = new DataTransfer();
@@ -116,7 +116,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
   });
 
-  test("the keyboard can use a server's buttons, cut a link, and wipe a disk", { tags: ['full'] }, async () => {
+  test("the keyboard can use a server's buttons, cut a link, and wipe a disk", { tags: ['release'] }, async () => {
     const page = await open();
     await page.keyboard.press('Escape');
 
@@ -138,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a visitor's note and attempts go to a friend, and the same run opens in the workbench",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open();
       await press(page, 'Write your own note');
@@ -178,7 +178,7 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, 'Saved. Alice has her confirmation.').waitFor();
   });
 
-  test('Start over is in view on a small laptop', { tags: ['full'] }, async () => {
+  test('Start over is in view on a small laptop', { tags: ['release'] }, async () => {
     const page = await open('', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
     await press(page, 'Kill the leader');
     await headline(page, 'You killed s3. They still remember.').waitFor();

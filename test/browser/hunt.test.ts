@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a change that no run consults is inconclusive, and one click hunts it from a scenario that does',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#hunt');
       await page.getByRole('radio', { name: 'Your change to Zab' }).click();
@@ -101,7 +101,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a running hunt keeps the counts of its rules folded', { tags: ['full'] }, async () => {
+  test('a running hunt keeps the counts of its rules folded', { tags: ['release'] }, async () => {
     const page = await open('#hunt');
     await page.getByRole('radio', { name: 'Your change to Zab' }).click();
     await replaceCode(
@@ -120,7 +120,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a harmless change gets a short run, which opens beside the same run without it',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#hunt');
       await page.getByRole('radio', { name: 'Your change to Zab' }).click();
@@ -143,7 +143,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#zab');
       await page.getByRole('link', { name: 'Change a rule yourself' }).click();
@@ -240,7 +240,7 @@ suite('browser', findChromium(), (chromium) => {
     await editor.getByText('// mine').waitFor();
   });
 
-  test("a hunt keeps the open scenario's own rule", { tags: ['full'] }, async () => {
+  test("a hunt keeps the open scenario's own rule", { tags: ['release'] }, async () => {
     const page = await open('#s=basics/first-steps');
     const code = 'mutations: [mine]\ncode:\n  mine: "export const commits = (_, acks) => acks.length > 0;"\n';
     await dropText(page, `name: One ack\nclients: [a]\nscript: [until: all serving]\n${code}`);
@@ -312,7 +312,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
   });
 
-  test("a hunt of the open application finds its bug in the browser's workers", { tags: ['full'] }, async () => {
+  test("a hunt of the open application finds its bug in the browser's workers", { tags: ['release'] }, async () => {
     const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
     const page = await openAt(1, 'basics/first-steps');
     await dropText(page, text);
@@ -329,7 +329,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('the fix can be switched into a run at its violation, and out again', { tags: ['full'] }, async () => {
+  test('the fix can be switched into a run at its violation, and out again', { tags: ['release'] }, async () => {
     const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');
     const { violation } = runToEnd(openRun(parseScenario(text, 'bug'))).properties.find(({ id }) => id === 'I-LOSS')!;
     const page = await openAt(violation!.event, 'bugs/zookeeper-4643');
@@ -341,7 +341,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await hashOf(page)).toBe(hash);
   });
 
-  test("a release's bugs can be removed from a run and restored", { tags: ['full'] }, async () => {
+  test("a release's bugs can be removed from a run and restored", { tags: ['release'] }, async () => {
     const page = await openAt(900, 'releases/zookeeper-4785');
     const hash = await hashOf(page);
     await page.getByRole('button', { name: 'Release 3.9.1' }).click();
@@ -354,7 +354,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await hashOf(page)).toBe(hash);
   });
 
-  test("the open run's failure rate can be plotted", { tags: ['full'] }, async () => {
+  test("the open run's failure rate can be plotted", { tags: ['release'] }, async () => {
     const page = await openAt(1, 'bugs/commit-with-minority');
     await page.getByRole('link', { name: 'Hunt' }).click();
     await page.getByRole('button', { name: 'Plot the failure rate' }).click();

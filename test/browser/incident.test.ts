@@ -73,7 +73,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.incident-choices')).toEqual([]);
   });
 
-  test('a dropped zoo.cfg or Compose file is checked', { tags: ['full'] }, async () => {
+  test('a dropped zoo.cfg or Compose file is checked', { tags: ['release'] }, async () => {
     const page = await open('#incident');
     await page.getByRole('button', { name: 'Try an example' }).waitFor();
     await drop(page, 'zoo.cfg', 'dataDir=/data\nclientPort=2181\nsnapcount=9\n');
@@ -84,7 +84,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a parent of dataDir and dataLogDir opens as one server, which can be simulated',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#incident');
       const [chooser] = await Promise.all([

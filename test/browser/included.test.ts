@@ -53,7 +53,7 @@ const cardTitles = (page: Page): Promise<string[]> => page.locator('.course-card
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('Learn and the palette list them, and a step runs its own experiment', { tags: ['full'] }, async () => {
+  test('Learn and the palette list them, and a step runs its own experiment', { tags: ['release'] }, async () => {
     const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
     await page.goto(`${url}#learn`);
     await page.getByRole('heading', { name: GUIDE_TEXT.ownLabs }).scrollIntoViewIfNeeded();
@@ -69,7 +69,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('This handout is our own.').waitFor();
   });
 
-  test("Learn, a lesson's end, Labs, and the recap follow an instructor's course", { tags: ['full'] }, async () => {
+  test("Learn, a lesson's end, Labs, and the recap follow an instructor's course", { tags: ['release'] }, async () => {
     const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, COURSE)];
     await page.goto(`${url}#learn`);
     await link(page, 'Start lesson 1').waitFor();
@@ -133,7 +133,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a short course that the reader chooses stays chosen, beside the directory's material",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
       await page.goto(`${url}#learn`);

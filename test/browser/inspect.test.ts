@@ -9,7 +9,7 @@ import { atEvent, saveScreenshot, openPanel, workbench, showConsole } from './wo
 suite('browser', findChromium(), (chromium) => {
   const { openAt } = workbench(chromium);
 
-  test('an event links to its causes, and a server to its znodes', { tags: ['full'] }, async () => {
+  test('an event links to its causes, and a server to its znodes', { tags: ['release'] }, async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await openPanel(page, 'Inspect');
     const cause = page.getByRole('region', { name: 'Causes' }).getByRole('button').last();

@@ -12,7 +12,7 @@ const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario (YAML
 suite('browser', findChromium(), (chromium) => {
   const site = workbench(chromium);
 
-  test('a draft that was never run comes back after a reload', { tags: ['full'] }, async () => {
+  test('a draft that was never run comes back after a reload', { tags: ['release'] }, async () => {
     const page = await site.openAt(600);
     await page.getByRole('button', { name: 'Edit scenario' }).click();
     await editor(page).press('Control+Home');
@@ -25,7 +25,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'branches come back after a reload, and Undo restores them after the ensemble is resized',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await site.openAt(700);
       await runCommand(page, 'event 600');
@@ -70,7 +70,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the header leads to the labs and fits a tablet, and a resize says what it is starting',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
       await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
@@ -93,7 +93,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('skip links lead to Play and to each pane', { tags: ['full'] }, async () => {
+  test('skip links lead to Play and to each pane', { tags: ['release'] }, async () => {
     const page = await site.openAt(600);
     await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
     await page.keyboard.press('Tab');
@@ -111,7 +111,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test('the palette offers an action first', { tags: ['full'] }, async () => {
+  test('the palette offers an action first', { tags: ['release'] }, async () => {
     const page = await site.openAt(600);
     await page.keyboard.press('Control+k');
     const first = page.getByRole('menuitem').first();
@@ -124,7 +124,7 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test("a bug's shared link has a preview, and opens the bug's page", { tags: ['full'] }, async () => {
+  test("a bug's shared link has a preview, and opens the bug's page", { tags: ['release'] }, async () => {
     const page = await site.blank();
     const link = `${site.address}bugs/zookeeper-4643.html`;
     expect(await (await page.request.get(link)).text()).toMatch(/og:title" content="ZOOKEEPER-4643: /);

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { IS_FULL_RUN, sampleOf, sampleWhere } from '../support/sample.ts';
+import { IS_SOAK, sampleOf, sampleWhere } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
@@ -74,7 +74,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'keys control playback after a click, but a control reached by keyboard keeps its keys',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650);
       await page.getByRole('button', { name: 'First steps' }).click();
@@ -99,7 +99,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('each popup opens by its key, takes the focus, and closes with Escape', { tags: ['full'] }, async () => {
+  test('each popup opens by its key, takes the focus, and closes with Escape', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await showLanes(page);
     await page.getByRole('button', { name: 'Run until' }).waitFor();
@@ -183,7 +183,7 @@ suite('browser', findChromium(), (chromium) => {
         await page.locator('.ui-pop').waitFor({ state: 'detached' });
       }
 
-      if (IS_FULL_RUN) {
+      if (IS_SOAK) {
         await page.evaluate(() => (location.hash = '#docs=lecture'));
         await page.getByRole('article').waitFor();
         await check('docs');

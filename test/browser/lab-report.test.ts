@@ -10,7 +10,7 @@ import { glimpse, region, workbench } from './workbench.ts';
 suite('browser', findChromium(), (chromium) => {
   const { open } = workbench(chromium);
 
-  test("lab 3's report shows one call with its arguments, and folds the other tests", { tags: ['full'] }, async () => {
+  test("lab 3's report shows one call with its arguments, and folds the other tests", { tags: ['release'] }, async () => {
     const page = await open('#labs=sync', { viewport: { width: 1366, height: 650 } });
     const results = region(page, 'Results');
     const program = page.getByRole('textbox', { name: 'Your program' });
@@ -53,7 +53,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs', { viewport: { width: 1366, height: 650 } });
       const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();

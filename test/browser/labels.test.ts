@@ -67,7 +67,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'long names and JSON stay readable on five servers, and the picture names the znode',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(5, undefined, LAPTOP);
       await dropText(page, LONG_NAMES);
@@ -77,7 +77,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('an empty znode leaves its room to the path', { tags: ['full'] }, async () => {
+  test('an empty znode leaves its room to the path', { tags: ['release'] }, async () => {
     const page = await openAt(5, 'services/lock', LAPTOP);
     await runCommand(page, '3s');
     await page
@@ -86,7 +86,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('one parcel repairs an uncommitted value, and its menu reaches each packet', { tags: ['full'] }, async () => {
+  test('one parcel repairs an uncommitted value, and its menu reaches each packet', { tags: ['release'] }, async () => {
     const page = await open('#s=sync/old-leader-trunc', LAPTOP);
     await page.locator('.story-hint').waitFor();
     expect(await collectCollisions(page, 2)).toEqual([]);

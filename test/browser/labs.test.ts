@@ -42,7 +42,7 @@ async function run(page: Page, scenario: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open } = workbench(chromium);
 
-  test('lab 1 can be tried, inspected, finished, and saved', { tags: ['full'] }, async () => {
+  test('lab 1 can be tried, inspected, finished, and saved', { tags: ['release'] }, async () => {
     const page = await open('#labs=vote');
     const verdict = page.getByRole('region', { name: 'Results' });
     await page.getByRole('button', { name: 'Grade' }).click();
@@ -112,7 +112,7 @@ suite('browser', findChromium(), (chromium) => {
     await verdict.getByText('0 of 5 points').waitFor();
   });
 
-  test("lab 7 draws the requests behind a reply that isn't linearizable", { tags: ['full'] }, async () => {
+  test("lab 7 draws the requests behind a reply that isn't linearizable", { tags: ['release'] }, async () => {
     const page = await open('#labs=log', { viewport: { width: 1366, height: 650 } });
     const mistake = "if (r.op === 'get') return answer(r, '');";
     await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
@@ -130,7 +130,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs=log', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
       const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
@@ -181,7 +181,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#labs=repair', { reducedMotion: 'reduce' });
       await run(page, 'public-1');
@@ -200,7 +200,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("lab 5: the last prints stand with the failure, and a Stat's fields complete", { tags: ['full'] }, async () => {
+  test("lab 5: the last prints stand with the failure, and a Stat's fields complete", { tags: ['release'] }, async () => {
     const page = await open('#labs=repair');
     const program = page.getByRole('textbox', { name: 'Your program' });
     await program.press('ControlOrMeta+a');
@@ -221,7 +221,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "an instructor's lab opens from data in the page, and shows what the failing call printed",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#learn');
       await page.reload();

@@ -18,7 +18,7 @@ const press = (page: Page, name: string): Promise<void> => lesson(page).getByRol
 suite('browser', findChromium(), (chromium) => {
   const { open } = workbench(chromium);
 
-  test('a lesson resumes from its link after a reload and when embedded', { tags: ['full'] }, async () => {
+  test('a lesson resumes from its link after a reload and when embedded', { tags: ['release'] }, async () => {
     const page = await open(FIRST, { reducedMotion: 'reduce' });
     await skipStills(page);
     for (const name of [GUIDE_TEXT.next, 'There is no note']) await press(page, name);

@@ -58,7 +58,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'isolating the leader drains a timeout, elects a leader in steps, and ends with a card',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', WIDE);
       await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(4);
@@ -138,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test("on a laptop, the card's buttons are in sight, and carry the run onward", { tags: ['full'] }, async () => {
+  test("on a laptop, the card's buttons are in sight, and carry the run onward", { tags: ['release'] }, async () => {
     const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
@@ -177,7 +177,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'under heavy traffic, the scoreboard, the znodes, and the logs show the same instant',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open(LIVE, WIDE);
       await button(page, /^Traffic/).click();
@@ -210,7 +210,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a client writes in steps by mouse, another one joins, and a mark leads to its request',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open(LIVE, WIDE);
       await chooseAction(page, 'bob', /^Write/);
@@ -249,7 +249,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a fault plays out after the script has ended, but not while the user has paused',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650);
       await chooseAction(page, 's1', /^Kill/);
@@ -265,7 +265,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('with reduced motion, writes flow without pulses or other animations', { tags: ['full'] }, async () => {
+  test('with reduced motion, writes flow without pulses or other animations', { tags: ['release'] }, async () => {
     const page = await open(LIVE, { reducedMotion: 'reduce' });
     await play(page);
     await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(6);

@@ -59,7 +59,7 @@ async function replace(
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('the size menu counts a destroyed voter as failed', { tags: ['full'] }, async () => {
+  test('the size menu counts a destroyed voter as failed', { tags: ['release'] }, async () => {
     const page = await openAt(740, 'basics/live-ensemble');
     await chooseAction(page, 's1', /^Membership/, /^Destroy/);
     await node(page, /^s1 /).waitFor({ state: 'detached' });
@@ -73,7 +73,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'three of five servers are replaced under load, with a crash on the way, and the saved file is the same run',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(1);
       await dropText(page, LOADED);

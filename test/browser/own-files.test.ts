@@ -55,7 +55,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Other versions' }).waitFor();
   });
 
-  test("Save has the editor's seed and name, even without Run", { tags: ['full'] }, async () => {
+  test("Save has the editor's seed and name, even without Run", { tags: ['release'] }, async () => {
     const page = await bench.openAt(300);
     await press(page, 'Edit scenario');
     await page.locator('.cm-content').click();
@@ -79,14 +79,14 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('Share says that a link opens without Chaos', { tags: ['full'] }, async () => {
+  test('Share says that a link opens without Chaos', { tags: ['release'] }, async () => {
     const page = await bench.open('#s=basics/live-group&seed=1&e=900');
     await page.locator('.ensemble-chaos').click();
     await press(page, 'Share');
     await page.getByText(SHARE_TEXT.chaos).waitFor();
   });
 
-  test('two quick changes to an experiment both apply', { tags: ['full'] }, async () => {
+  test('two quick changes to an experiment both apply', { tags: ['release'] }, async () => {
     const page = await bench.open('#experiment=session-timeout');
     const chips = page
       .locator('.experiment-values')
@@ -98,7 +98,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => chips.count()).toBe(before - 2);
   });
 
-  test("lab 7's failing run is back after a reload", { tags: ['full'] }, async () => {
+  test("lab 7's failing run is back after a reload", { tags: ['release'] }, async () => {
     const page = await bench.open('#labs=log');
     await press(page, 'All steps');
     await page.getByRole('menuitem', { name: 'Step 1' }).click();

@@ -117,7 +117,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'an application outlasts its tab with the edit that was never run, and can be deleted',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const context = await site.browser.newContext(LAPTOP);
       const first = await newTab(context, STEPS);
@@ -147,7 +147,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('neither a link nor a second tab overwrites an entry', { tags: ['full'] }, async () => {
+  test('neither a link nor a second tab overwrites an entry', { tags: ['release'] }, async () => {
     const context = await site.browser.newContext(LAPTOP);
     const one = await newTab(context, STEPS);
     await rewrite(one, 'name: One\n');
@@ -203,7 +203,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storedLines(old)).toEqual(['// an hour of work']);
   });
 
-  test('only edits are stored, and a text with an error opens in the editor', { tags: ['full'] }, async () => {
+  test('only edits are stored, and a text with an error opens in the editor', { tags: ['release'] }, async () => {
     const page = await site.open(STEPS, LAPTOP);
     await button(page, 'Edit scenario').click();
     await editor(page).waitFor();
@@ -264,7 +264,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'full storage is reported and evicts nothing, and the edit is stored once there is room',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
       await page.evaluate(() => {
@@ -294,7 +294,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('blocked storage and a text above 1 MB are reported', { tags: ['full'] }, async () => {
+  test('blocked storage and a text above 1 MB are reported', { tags: ['release'] }, async () => {
     const page = await newTab(await site.browser.newContext(LAPTOP), STEPS);
     await rewrite(page, `# ${'€'.repeat(340_000)}`);
     await page.getByText('larger than 1 MB').waitFor();
@@ -318,7 +318,7 @@ suite('browser', findChromium(), (chromium) => {
     await blocked.getByText('This browser blocks storage').waitFor({ state: 'detached' });
   });
 
-  test('an embedded editor stores nothing', { tags: ['full'] }, async () => {
+  test('an embedded editor stores nothing', { tags: ['release'] }, async () => {
     const page = await site.open(`?embed=editor,ensemble${STEPS}`, LAPTOP);
     await prepend(page, editor, '# embedded');
     await page.reload();

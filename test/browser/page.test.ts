@@ -70,7 +70,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'killing the leader by a click elects a new one in a new epoch, and the invariants still hold',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650);
       await chooseAction(page, 's3', /^Kill/);
@@ -123,7 +123,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await notice.count()).toBe(0);
   });
 
-  test('a link carries the clicks: a reload shows the same moment of the same run', { tags: ['full'] }, async () => {
+  test('a link carries the clicks: a reload shows the same moment of the same run', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await chooseAction(page, 's2', /^Cut power/);
     await server(page, 's2', 'Off').waitFor();
@@ -160,7 +160,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByText(SHARED_LINK_TEXT.cannotOpen).count()).toBe(0);
   });
 
-  test('a truncated link opens with a warning', { tags: ['full'] }, async () => {
+  test('a truncated link opens with a warning', { tags: ['release'] }, async () => {
     const page = await openAt(300);
     await page.waitForFunction(() => location.hash.startsWith('#k='));
     const cut = new URL(page.url()).hash.replace(/(?<=&e=3)00.*/, '');
@@ -275,7 +275,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.notice').count()).toBe(0);
   });
 
-  test('an error in an edited scenario is reported with its line number', { tags: ['full'] }, async () => {
+  test('an error in an edited scenario is reported with its line number', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await page.getByRole('button', { name: 'Edit scenario' }).click();
     await replaceCode(page.getByRole('textbox', { name: 'Scenario (YAML)' }), 'name: mine\nensemble:\n  serves: 3\n');
@@ -286,7 +286,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('with reduced motion, the page starts paused and plays on demand', { tags: ['full'] }, async () => {
+  test('with reduced motion, the page starts paused and plays on demand', { tags: ['release'] }, async () => {
     const page = await open(DEFAULT_RUN, { reducedMotion: 'reduce' });
     await page.locator('.page[data-phase=ready]').waitFor();
     await page.waitForTimeout(300);

@@ -46,7 +46,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the logs and the tree show where servers diverge, and a selection lights up in the other panes',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openPartitioned();
       const logs = region(page, 'Logs');
@@ -97,7 +97,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'by keyboard, a range unfolds, a cell jumps to the event that logged it, and a znode collapses',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openPartitioned();
       const logs = region(page, 'Logs');
@@ -125,7 +125,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a violation is marked in the logs and the tree, and its steps are on the timeline',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=bugs/zookeeper-4643', { ...WIDE, colorScheme: 'dark' });
       await goToViolation(page);
@@ -165,7 +165,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
-  test("the console's error gives an example in zkCli syntax", { tags: ['full'] }, async () => {
+  test("the console's error gives an example in zkCli syntax", { tags: ['release'] }, async () => {
     const page = await openAt(600, 'basics/first-steps', WIDE);
     await showConsole(page);
     await page.getByRole('textbox', { name: /^Command for/ }).fill('crate /a x');

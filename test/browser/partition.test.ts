@@ -100,7 +100,7 @@ function listTextFlaws(page: Page): Promise<string[]> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('five servers are split, elect a leader, and heal, all without opening a tab', { tags: ['full'] }, async () => {
+  test('five servers are split, elect a leader, and heal, all without opening a tab', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/live-ensemble', LAPTOP);
     await server(page, 's3').waitFor();
     await runCommand(page, '5 servers');

@@ -85,14 +85,14 @@ suite('browser', findTools(), (chromium) => {
     expect(tree).not.toContain('d=""');
   });
 
-  test("a lesson's history can be saved", { tags: ['full'] }, async () => {
+  test("a lesson's history can be saved", { tags: ['release'] }, async () => {
     const page = await open('#s=pitfalls/treating-a-read-as-current&step=2', { reducedMotion: 'reduce' });
     await page.locator('.history-bar').first().waitFor();
     await share(page);
     await expectPlain(page, await save(page, 'History of the requests', 'SVG'), 'alice');
   });
 
-  test('a picture of a full Logs pane has every row that’s on screen', { tags: ['full'] }, async () => {
+  test('a picture of a full Logs pane has every row that’s on screen', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/live-group&seed=1&e=900', { viewport: { width: 1280, height: 800 } });
     await page.locator('.znode-dot').first().waitFor();
     await runCommand(page, '4s');

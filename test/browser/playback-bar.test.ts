@@ -38,7 +38,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the lanes unfold with Metrics as their second tab, keep the focus, and stay unfolded after a reload',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650, 'failures/leader-crash', LAPTOP);
       await button(page, 'Timeline').press('Enter');
@@ -56,7 +56,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a larger window has a larger picture with larger cards, and its lanes stay folded',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(900, 'basics/election-of-five', LAPTOP);
       const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
@@ -136,13 +136,13 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Pause').waitFor();
   });
 
-  test('an embedded timeline shows its lanes at any height', { tags: ['full'] }, async () => {
+  test('an embedded timeline shows its lanes at any height', { tags: ['release'] }, async () => {
     const embedded = await open('?embed=timeline,metrics#s=failures/leader-crash&seed=1&e=650', LAPTOP);
     await embedded.locator('.lanes').waitFor();
     await embedded.locator('.metrics-plot').waitFor();
   });
 
-  test("a bug's steps are on the strip, and its run bar fits at every width", { tags: ['full'] }, async () => {
+  test("a bug's steps are on the strip, and its run bar fits at every width", { tags: ['release'] }, async () => {
     const page = await openAt(880, 'bugs/zookeeper-4643', LAPTOP);
     await page
       .locator('.strip')
@@ -163,7 +163,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'on a laptop, a comparison with the fix shows its consequences without scrolling, and one znode on both sides',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=bugs/zookeeper-4643', LAPTOP);
       await button(page, 'Compare with the fix').click();
@@ -179,7 +179,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'selected servers lose power together, and the palette offers another tickTime',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
       for (const name of ['s1', 's2']) await server(page, name).click({ modifiers: ['Shift'] });

@@ -12,7 +12,7 @@ suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
   const title = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
 
-  test('a scenario opens with its question and the points to watch for', { tags: ['full'] }, async () => {
+  test('a scenario opens with its question and the points to watch for', { tags: ['release'] }, async () => {
     const page = await open('#s=failures/leader-crash');
     await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
     await page.keyboard.press('f');
@@ -22,7 +22,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test('a point names its subject and its server', { tags: ['full'] }, async () => {
+  test('a point names its subject and its server', { tags: ['release'] }, async () => {
     const page = await open('#s=failures/half-done-write-lost');
     await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
     await page.keyboard.press('f');
@@ -53,7 +53,7 @@ suite('browser', findChromium(), (chromium) => {
     await title(page, 'No. The leader needs only a quorum.').waitFor();
   });
 
-  test('a remote steps through the violation to the answers and back', { tags: ['full'] }, async () => {
+  test('a remote steps through the violation to the answers and back', { tags: ['release'] }, async () => {
     const page = await openAt(832, 'bugs/zookeeper-4643');
     await page.keyboard.press('f');
     const goOnTo = async (slide: string): Promise<void> => {
@@ -78,7 +78,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the narration is large and above the stage, arrow keys step, and F returns to the workbench',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650, 'basics/first-steps', { viewport: { width: 1024, height: 768 } });
       await page.keyboard.press('f');

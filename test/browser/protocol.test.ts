@@ -22,7 +22,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a bug's step has the broken condition, which links to the run and to the Zab page",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open('#bug=ZOOKEEPER-4643');
       const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
@@ -42,7 +42,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'switching off a condition plays a run that pauses at the forbidden step, ends in harm, and links to the bug',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open('#zab', { reducedMotion: 'reduce' });
       await titled(page, 'Zab on one page').waitFor();

@@ -44,7 +44,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: 'Only one follower gets a write.' }).waitFor();
   });
 
-  test('on a phone, every step plays and fits, and the end names the limits', { tags: ['full'] }, async () => {
+  test('on a phone, every step plays and fits, and the end names the limits', { tags: ['release'] }, async () => {
     const page = await open('#raft', { viewport: { width: 390, height: 760 }, hasTouch: true });
     await page.reload();
     for (let step = 1; step <= 5; step++) {

@@ -46,7 +46,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a result opens at its term, rule, or row, and a ticket that is missing is called that',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await bench.open('#docs=tutorial');
       const box = page.getByRole('searchbox', { name: 'Search the docs' });

@@ -14,7 +14,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'one click on Learn opens a service, whose fault is on a laptop’s first screen',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#learn', LAPTOP);
       const links = page.getByRole('navigation', { name: SERVICES_TEXT.page }).getByRole('link');
@@ -43,7 +43,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('search leads to a service, whose link opens it in any built-in course', { tags: ['full'] }, async () => {
+  test('search leads to a service, whose link opens it in any built-in course', { tags: ['release'] }, async () => {
     const page = await open('#lessons=one-week');
     await page.locator('.course-part').first().waitFor();
     expect(await page.locator('.course-opening').count()).toBe(0);
@@ -66,7 +66,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'Next walks an application’s rows, and the current one leads to its line of code',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(922, 'apps/lock');
       await page.keyboard.press('n');
@@ -94,7 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByTitle('The current step comes from this line').innerText()).toContain('zk.exists');
   });
 
-  test('the last prints stand below a violation’s steps, as text', { tags: ['full'] }, async () => {
+  test('the last prints stand below a violation’s steps, as text', { tags: ['release'] }, async () => {
     const page = await openAt(5);
     const source = "export function app(zk) { console.log('<b>one'); console.log('two'); zk.assert(false, 'no'); }";
     await dropText(

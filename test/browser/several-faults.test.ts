@@ -34,7 +34,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'four faults cut no chip, value, or result, and the menu repairs those that have no chip',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openLive();
       await dropText(page, scenarioText('basics/live-ensemble').replace('servers: 3', 'servers: 7'));
@@ -87,7 +87,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('menuitem', { name: /^Process/ }).textContent()).toMatch(/restart, stop$/);
   });
 
-  test('spare clients are listed once they start', { tags: ['full'] }, async () => {
+  test('spare clients are listed once they start', { tags: ['release'] }, async () => {
     const page = await openLive();
     await openPanel(page, 'Inspect');
     await page.keyboard.press('w');
@@ -102,7 +102,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a kill and an isolation are compared by their outages, and a link copies the kill',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openLive();
       await actAt(page, 8, 'kill: s3');

@@ -181,7 +181,7 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'share-embedded');
   });
 
-  test('a run shared by a program opens at its violation', { tags: ['full'] }, async () => {
+  test('a run shared by a program opens at its violation', { tags: ['release'] }, async () => {
     const sim = simulate({ clients: ['alice'] });
     let isOver = false;
     sim.always('It is never over', () => !isOver);
@@ -345,7 +345,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await selected()).toMatch(/^npx zablab run/);
   });
 
-  test('a link from another version says so and shows where its run diverges', { tags: ['full'] }, async () => {
+  test('a link from another version says so and shows where its run diverges', { tags: ['release'] }, async () => {
     const page = await openAt(320);
     const marks = ['0000'];
     const made = { ...plain, choices: { seed: '1' }, event: 320, hash: '0123456789abcdef' };
@@ -386,7 +386,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a file dropped on the page runs, and an invalid scenario is rejected with a message',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(100);
       const drop = (name: string, content: string | number[]): Promise<void> =>
@@ -430,7 +430,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('the run can be downloaded as files', { tags: ['full'] }, async () => {
+  test('the run can be downloaded as files', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByText(SHARE_TEXT.more).click();

@@ -93,7 +93,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Restore: No DNS s2' }).waitFor({ state: 'attached' });
   });
 
-  test('a slow SNAP shows its progress beside initLimit', { tags: ['full'] }, async () => {
+  test('a slow SNAP shows its progress beside initLimit', { tags: ['release'] }, async () => {
     const page = await open();
     await runToEnd(page, SNAP, page.locator('.countdown', { hasText: 'initLimit' }));
     await page.locator('.countdown.is-transfer', { hasText: 'receiving' }).waitFor();
@@ -102,7 +102,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'long names stay readable, a wide tree becomes a list, and an observer stands out',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open();
       await runToEnd(page, BROKERS, page.locator('.znode-tree[data-layout=list]').getByText(/^kafka-.*….*indeed$/));

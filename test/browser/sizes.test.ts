@@ -22,7 +22,7 @@ const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce'
 suite('browser', findChromium(), (chromium) => {
   const { openAt } = workbench(chromium);
 
-  test('a low window shows every log and lane, and two side tabs', { tags: ['full'] }, async () => {
+  test('a low window shows every log and lane, and two side tabs', { tags: ['release'] }, async () => {
     const page = await openAt(1500, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1280, height: 585 } });
     await showLanes(page);
     await page.locator('.log-who').nth(2).waitFor();
@@ -161,7 +161,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a large ensemble is drawn while it starts, and can be paused, undone, and redone',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
       // The worker gets its second request to catch up only at `release`.
@@ -207,7 +207,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'many servers are grouped by side and role, and a long jump reaches its time unless it is stopped',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(0, undefined, LAPTOP);
       const script = '[until: all serving, partition: [[leader, s6, s7]]]';

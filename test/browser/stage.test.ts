@@ -30,7 +30,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a newcomer starts five servers, makes a link lossy, and isolates the leader, and the link keeps it all',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650);
       await button(page, '3 servers').click();
@@ -89,7 +89,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the Network popover changes all links, and chaos injects faults that a reload replays',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(650);
       await page.getByRole('button', { name: 'Network', exact: true }).click();
@@ -110,7 +110,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a message can be delayed, held, released, and dropped, also by keyboard', { tags: ['full'] }, async () => {
+  test('a message can be delayed, held, released, and dropped, also by keyboard', { tags: ['release'] }, async () => {
     const page = await openAt(420, 'basics/election-of-five');
     const first = messagesOf(page).first();
     await first.press('Enter');
@@ -149,7 +149,7 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s5 Leader/).waitFor();
   });
 
-  test('nodes selected by a box or with Shift are partitioned together', { tags: ['full'] }, async () => {
+  test('nodes selected by a box or with Shift are partitioned together', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     const s2 = (await node(page, /^s2 /).boundingBox())!;
     await page.mouse.move(s2.x + s2.width + 3, s2.y + s2.height + 3);
@@ -188,7 +188,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'on a phone, menus are titled panels that give access to messages, disks, and clocks',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(420, 'basics/election-of-five', {
         viewport: { width: 390, height: 844 },

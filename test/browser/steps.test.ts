@@ -53,7 +53,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a demonstration opens paused, and the caption, the list, and the picture follow Next',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=basics/live-ensemble', LAPTOP);
       await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('the step’s znode scrolls into view, beside the request’s chart', { tags: ['full'] }, async () => {
+  test('the step’s znode scrolls into view, beside the request’s chart', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
     const prompt = page.getByRole('textbox', { name: /bob/ });
@@ -127,7 +127,7 @@ suite('browser', findChromium(), (chromium) => {
     await message('COMMIT 1.3, s3 → s1').getByText('COMMIT 1.3').waitFor();
   });
 
-  test('maximizing the ensemble enlarges it', { tags: ['full'] }, async () => {
+  test('maximizing the ensemble enlarges it', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
     const before = await width();
@@ -135,12 +135,12 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(width).toBeGreaterThan(1.15 * before);
   });
 
-  test('a scenario without a guide opens with its description', { tags: ['full'] }, async () => {
+  test('a scenario without a guide opens with its description', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'services/barrier', LAPTOP);
     await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
   });
 
-  test('a card rounds its countdown as the caption does', { tags: ['full'] }, async () => {
+  test('a card rounds its countdown as the caption does', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/first-steps&e=1', LAPTOP);
     await dropText(page, 'name: Silent leader\nscript: [{ until: all serving }, { wait: 1s }, { isolate: s3 }]');
     await titled(page, 'Silent leader').waitFor();

@@ -133,7 +133,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => eventOf(page)).toBeLessThan(opening + 100);
   });
 
-  test('a failed line has a row, with what was found and why', { tags: ['full'] }, async () => {
+  test('a failed line has a row, with what was found and why', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
     await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
     await titled(page, 'Unmet').waitFor();
@@ -145,7 +145,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
   });
 
-  test("a failed expectation's explanation opens in view, even after scrolling", { tags: ['full'] }, async () => {
+  test("a failed expectation's explanation opens in view, even after scrolling", { tags: ['release'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
     const failover = '{ kill: leader, as: old }, until: new leader, start: old, until: all serving';
     const script = `until: all serving, a: create /x 1, ${failover}, ${failover}`;
@@ -314,7 +314,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a harmless fault takes one row, and a lost write opens its steps, and else its card',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openAt(740, 'basics/live-ensemble', LAPTOP);
       await runCommand(page, 'clock: { server: s1, speed: 101% }');
@@ -337,7 +337,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('[data-pane]').count()).toBe(1);
   });
 
-  test('?embed=violation shows the numbered steps, at the moment that the link names', { tags: ['full'] }, async () => {
+  test('?embed=violation shows the numbered steps, at the moment that the link names', { tags: ['release'] }, async () => {
     const page = await open('?embed=violation#s=bugs/zookeeper-4643&timing=simple&e=880');
     await page.locator('.violation-steps').waitFor();
     expect(await eventOf(page)).toBe(880);

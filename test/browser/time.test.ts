@@ -87,7 +87,7 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 1);
   });
 
-  test('the timeline zooms, and scrolls along with the cursor', { tags: ['full'] }, async () => {
+  test('the timeline zooms, and scrolls along with the cursor', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
     await showLanes(page);
     const [range, timeline] = [page.getByRole('slider', { name: TIMELINE_TEXT.range }), region(page, 'Timeline')];
@@ -115,7 +115,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => eventOf(page)).toBeLessThan(next);
   });
 
-  test('"Run until" searches by keyboard forward, past the end, and backward', { tags: ['full'] }, async () => {
+  test('"Run until" searches by keyboard forward, past the end, and backward', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'failures/leader-crash');
     await page.locator('.page').press('.');
     const second = await search(page, 's2 is LEADING', 'Enter');
@@ -232,7 +232,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(Number(await page.locator('.page').getAttribute('data-event'))).toBeGreaterThan(500);
   });
 
-  test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['full'] }, async () => {
+  test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['release'] }, async () => {
     const page = await openAt(650, 'failures/leader-crash', {
       colorScheme: 'dark',
       viewport: { width: 390, height: 844 },

@@ -66,7 +66,7 @@ suite('browser', findChromium(), (chromium) => {
     return { page, runs };
   }
 
-  test('every pane opens where the entry was deleted, and Next continues from there', { tags: ['full'] }, async () => {
+  test('every pane opens where the entry was deleted, and Next continues from there', { tags: ['release'] }, async () => {
     const { page } = await follow();
     const present = region(page, 'Story').locator('[aria-current=step]');
     await present.getByText(/s2 deletes entry 3/).waitFor();
@@ -89,7 +89,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "the page follows each test, and doesn't replace a trace that was opened there",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const { page, runs } = await follow();
       saveTest(runs, { 4: 'passed' }, true);
@@ -164,7 +164,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'on a phone, a file can be selected, a damaged one is reported, and axe finds no violations',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#trace', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
       const [chooser] = await Promise.all([

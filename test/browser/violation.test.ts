@@ -31,7 +31,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a bug's link opens at its first step, Next walks to the last, and a replay stops there again",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#s=bugs/zookeeper-4643');
       await expect.poll(() => steps(page).count()).toBe(5);
@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("a violation from the user's own faults becomes a test with one click", { tags: ['full'] }, async () => {
+  test("a violation from the user's own faults becomes a test with one click", { tags: ['release'] }, async () => {
     const session = openAtFault();
     click(session, playToMessage(session, 'PROPOSAL').find(({ label }) => label.endsWith('Drop'))!.lines);
     playTo(session, session.time + 2e6, () => session.cursor.monitor.checker.violations.length > 0);
@@ -124,7 +124,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     "a bug's page shows its steps as images, its ticket, and its evidence, and a step opens the workbench",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openPage('#bug=ZOOKEEPER-4643');
       const cards = page.getByRole('list', { name: BUG_PAGE_TEXT.steps });

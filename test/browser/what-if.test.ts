@@ -82,7 +82,7 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 's1 loses power, while s1 leads').waitFor();
   });
 
-  test("a question's page shows the stored results until a run has finished", { tags: ['full'] }, async () => {
+  test("a question's page shows the stored results until a run has finished", { tags: ['release'] }, async () => {
     const page = await openWindow('#what-if');
     const release = await delayRequests(page, /\/job-worker-[^/]*\.js$/);
     await page.getByRole('link', { name: /leader fails/ }).click();
@@ -96,7 +96,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'a dropped experiment gives the files that the library gives, and a dot opens its run',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await openWindow('#what-if');
       await dropText(page, EXPERIMENT);
@@ -129,7 +129,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'an experiment with nothing to measure shows its lines, and a failed result opens its run',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#what-if');
       await dropText(
@@ -152,7 +152,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'values and text can be changed, errors keep the results, and a reload keeps the changes',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open('#what-if');
       await dropText(page, EXPERIMENT);
@@ -179,7 +179,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a chip edits the text in the editor, as one undo step', { tags: ['full'] }, async () => {
+  test('a chip edits the text in the editor, as one undo step', { tags: ['release'] }, async () => {
     const page = await open('#what-if');
     await dropText(page, EXPERIMENT);
     await finished(page, 4);
@@ -196,7 +196,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await editor.innerText()).toMatch(/worse\?\?\?[^]*kill, stop/);
   });
 
-  test('an experiment in the workbench offers to run all of its settings', { tags: ['full'] }, async () => {
+  test('an experiment in the workbench offers to run all of its settings', { tags: ['release'] }, async () => {
     const page = await open('#s=experiments/failover');
     await page.getByRole('button', { name: 'Run them all' }).click();
     await page.waitForURL(/#experiment=failover$/);

@@ -91,7 +91,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await eventOf(page)).toBeLessThan(event);
   });
 
-  test('Find and the palette select a znode by keyboard, and Story keeps its place', { tags: ['full'] }, async () => {
+  test('Find and the palette select a znode by keyboard, and Story keeps its place', { tags: ['release'] }, async () => {
     const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
     await page.getByRole('tree').waitFor();
     const story = page.locator('.story-list');
@@ -118,7 +118,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'on a phone, the details are under the tree, where a child is added and deleted',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
       await page.getByRole('tab', { name: 'Znodes' }).click();

@@ -128,7 +128,7 @@ test('list --quiet prints one name per line', async () => {
   }
 });
 
-test('a long run opens with its verdict too, and loses no line of its narration', { tags: ['full'] }, async () => {
+test('a long run opens with its verdict too, and loses no line of its narration', { tags: ['release'] }, async () => {
   const script = '[{ until: all serving }, { alice: create /a }, { repeat: 3000, do: [{ alice: set /a x }] }]';
   const stdin = `name: a\nmode: coarse\nclients: [alice]\nscript: ${script}\n`;
   const { out, err } = await zablab(['run', '-', '--level', 'story'], { stdin });

@@ -11,7 +11,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { runNode, startNode } from '../support/node-process.ts';
-import { IS_FULL_RUN, sampleWhere } from '../support/sample.ts';
+import { IS_SOAK, sampleWhere } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 const folder = newFolder();
@@ -41,7 +41,7 @@ beforeAll(() => {
 const ENDLESS = at('endless.yaml');
 
 /** The default hunt takes many seconds to stop, so CI hunts a small ensemble. */
-const HUNTED = IS_FULL_RUN ? [] : [at('small.yaml'), '--strategy', 'episodes'];
+const HUNTED = IS_SOAK ? [] : [at('small.yaml'), '--strategy', 'episodes'];
 
 /** Commands that would run for hours. Those that read stdin wait for input that never comes. */
 const LONG: Readonly<Record<string, readonly string[]>> = {

@@ -58,7 +58,7 @@ test.for([
   expect(peakMb).toBeLessThan(300);
 });
 
-test("the limit on embedded files covers all of a scenario's servers together", { tags: ['full'] }, async () => {
+test("the limit on embedded files covers all of a scenario's servers together", { tags: ['release'] }, async () => {
   const { code, err, peakMb } = await capped(['run', '-'], [embedding(12, 50)]);
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('--max-size') });
   expect(peakMb).toBeLessThan(300);
@@ -82,7 +82,7 @@ test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script
   },
 );
 
-test('inspect refuses a small snapshot that fills the heap once it is unpacked', { tags: ['full'] }, async () => {
+test('inspect refuses a small snapshot that fills the heap once it is unpacked', { tags: ['release'] }, async () => {
   const int = (n: number): Buffer => Buffer.from(n.toString(16).padStart(8, '0'), 'hex');
   const sized = (value: string): Buffer[] => [int(value.length), Buffer.from(value)];
   const znode = (path: string): Buffer[] => [

@@ -118,7 +118,7 @@ function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   expect(isAfterShift).toBe(timesBefore(mine) !== timesBefore(theirs));
 }
 
-test('every affected seed has a run to show, and what the hunt says about it is true', { tags: ['full'] }, () => {
+test('every affected seed has a run to show, and what the hunt says about it is true', { tags: ['release'] }, () => {
   const seeds = Array.from({ length: repeats(30, 3) }, (_, i) => i + 1);
   const runs = [FORGETS_WATCHES, WRITES_IN_PLACE].flatMap((edit) =>
     seeds.flatMap((seed) => changedRun({ mutations: [bugOf(edit)] }, [seed, seed]) ?? []),

@@ -22,7 +22,7 @@ const CLAUSES: Readonly<Record<string, RegExp>> = {
   wipe: new RegExp(String.raw`s\d's data directory is wiped|directories of ${LIST} are wiped`, 'g'),
 };
 
-test('the steps of a generated loss name each needed fault, and follow the write', { tags: ['full'] }, async () => {
+test('the steps of a generated loss name each needed fault, and follow the write', { tags: ['release'] }, async () => {
   const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
   const plans = fc
     .constantFrom(3, 5)

@@ -162,7 +162,7 @@ test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s"
 
 test(
   "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
     const { explanation, stages } = explainFile(scenario)!;

@@ -79,7 +79,7 @@ test('zablab serve warns and then exits before it runs out of memory', async () 
 
 test(
   'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const argv = [
       join('src', 'cli', 'zablab.mjs'),

@@ -13,7 +13,7 @@ const changeOf = (lab: string, title: string) =>
 
 test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', 10)))(
   'a random change gets the points that a hunt would give it: $lab, line $title',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async (change) => {
     expect((await checkAnswer(change, 100)).gap).toBeNull();
   },
@@ -26,7 +26,7 @@ test.for(
     ...change,
     works: i > 0,
   })),
-)("lab 5's scenarios give a change the points that a hunt would: line $title", { tags: ['full'] }, async (change) => {
+)("lab 5's scenarios give a change the points that a hunt would: line $title", { tags: ['release'] }, async (change) => {
   const { points, gap } = await checkAnswer(change, 8, 0);
   expect([points === 100, gap]).toEqual([change.works, null]);
 });
@@ -42,7 +42,7 @@ test.for([
   expect([graded, points < 60]).toEqual(['unsafe', true]);
 });
 
-test('the hunt finds an unsafe answer and a stuck one by itself', { tags: ['full'] }, () => {
+test('the hunt finds an unsafe answer and a stuck one by itself', { tags: ['release'] }, () => {
   expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });
   expect(huntLong('lock', changeOf('lock', '→ (() => zk.delete(own))()').source, 20)).toMatchObject({ harm: 'stuck' });
   expect(huntLong('repair', changeOf('repair', '→ (Number(text)) - (price)').source, 1)).not.toBeNull();

@@ -9,7 +9,7 @@ import { LABS } from '../../src/lab/labs.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { runNode } from '../support/node-process.ts';
-import { IS_FULL_RUN, sampleWhere } from '../support/sample.ts';
+import { IS_SOAK, sampleWhere } from '../support/sample.ts';
 import { skipPacking } from './skip-packing.ts';
 import { solutionOf } from './solutions.ts';
 
@@ -136,7 +136,7 @@ const STARTED_LABS = sampleWhere(LABS, ({ id }) => SAMPLED_LABS.includes(id)).fi
 test.for(STARTED_LABS)('lab $number begins with a program that runs and fails its first scenario', async (lab) => {
   const { id } = lab;
   // The tests of the reduced copy pack Zablab too.
-  if (id !== 'vote' || !IS_FULL_RUN) skipPacking();
+  if (id !== 'vote' || !IS_SOAK) skipPacking();
   const folder = join(newFolder(), id);
   expect(await zablab(['lab', 'start', id, folder])).toMatchObject({ code: 0 });
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(`\`${submissionFileName(lab)}\``);

@@ -69,7 +69,7 @@ const WASTEFUL_LOCKS = sampleWhere(Object.entries(WASTEFUL), ([name]) =>
   /watches the holder|although it has a watch|through its watch/.test(name),
 );
 
-test.for(WASTEFUL_LOCKS)('a wasteful lock loses 10 points: %s', { tags: ['full'] }, async ([, [source, says]]) => {
+test.for(WASTEFUL_LOCKS)('a wasteful lock loses 10 points: %s', { tags: ['release'] }, async ([, [source, says]]) => {
   const { marks, points } = await gradeOf('lock', source, repeats(50, 1));
   expect([points, marks.filter(({ why }) => why.length > 0)]).toMatchObject([
     90,
@@ -96,7 +96,7 @@ test('the worst failure decides the points, and its saved run shows it', async (
   );
 });
 
-test('a full practice meets every situation, however many requests the lock makes', { tags: ['full'] }, async () => {
+test('a full practice meets every situation, however many requests the lock makes', { tags: ['release'] }, async () => {
   const source = CORRECT['syncs before every call, backs off, and retries its write']!;
   const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
   const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };

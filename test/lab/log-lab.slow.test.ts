@@ -33,7 +33,7 @@ async function graded(file: string, source: string, steps = STEPS): Promise<Grad
 const whyOf = ({ marks }: Pick<Grade, 'marks'>): string =>
   marks.flatMap(({ why, story = '' }) => [...why, story]).join('\n');
 
-test('Raft gets full points in Python and TypeScript when run as processes', { tags: ['full'] }, async () => {
+test('Raft gets full points in Python and TypeScript when run as processes', { tags: ['release'] }, async () => {
   expect(await graded('log.py', PYTHON)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
   expect(await graded('log.ts', TYPESCRIPT)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
 });

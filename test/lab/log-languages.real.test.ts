@@ -174,7 +174,7 @@ ${PYTHON}`;
   });
 
   suite('labs in Java', JDK, () => {
-    test("a class's compiler can't see the grader's files", { tags: ['full'] }, async () => {
+    test("a class's compiler can't see the grader's files", { tags: ['release'] }, async () => {
       vi.stubEnv('CLASSPATH', classOf({ 'Private.java': 'class Private {}' }));
       onTestFinished(() => void vi.unstubAllEnvs());
 

@@ -49,7 +49,7 @@ test('the sandbox grades correct, incorrect, and invalid programs', async () => 
   expect((await graded('let x = 1;')).marks[0]?.why[0]).toContain('the loop');
 });
 
-test('the sandbox minimizes and draws a failure with several servers', { tags: ['full'] }, async () => {
+test('the sandbox minimizes and draws a failure with several servers', { tags: ['release'] }, async () => {
   const forgets = REFERENCE.replace('    persist({ vote: [term, who] });\n', '');
   expect(forgets).not.toBe(REFERENCE);
   const { marks } = await graded(forgets, 3, 2);

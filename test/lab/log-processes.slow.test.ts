@@ -41,7 +41,7 @@ test.for([
   expect(sources).toEqual([[file, source]]);
 });
 
-test('without named pipes, a run has the same events', { tags: ['full'] }, async () => {
+test('without named pipes, a run has the same events', { tags: ['release'] }, async () => {
   const task = {
     lab: 'log',
     file: 'log.ts',

@@ -26,7 +26,7 @@ test('a plan that appends the missed writes before the snapshot passes the hidde
   expect(hidden).toMatchObject({ held: RUNS });
 });
 
-test('two steps may be swapped exactly when no run of the swapped plan loses a write', { tags: ['full'] }, () => {
+test('two steps may be swapped exactly when no run of the swapped plan loses a write', { tags: ['release'] }, () => {
   const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
     STEP_ORDER_LAB.grounds.slice(0, 4).some((ground) =>
       [...Array(24).keys()].some(

@@ -88,7 +88,7 @@ test("the queue's hidden failure can be run, explained, replayed, and retried af
 
 test.for(['./exam', 'happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find'])(
   "every command that the grade of %s's starter prints works",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async (lab) => {
     skipPacking();
     enterGuide();

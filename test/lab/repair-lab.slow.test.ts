@@ -25,7 +25,7 @@ test.for(sampleOf([0, 1, 2], 1))('fix %i earns the points of one scenario', asyn
   expect(await pointsOf(edited(STARTER, [FIXES[i]!]))).toEqual([0, 0, 0, 0].with(i, 10));
 });
 
-test('all three fixes together pass the hunt', { tags: ['full'] }, async () => {
+test('all three fixes together pass the hunt', { tags: ['release'] }, async () => {
   expect(await pointsOf(REPAIRED)).toEqual([10, 10, 10, 70]);
 });
 
@@ -45,7 +45,7 @@ test('an answer that remembers only the latest order fails when an old call arri
   ]);
 });
 
-test('the hunt catches a fix that only suits its scenario', { tags: ['full'] }, async () => {
+test('the hunt catches a fix that only suits its scenario', { tags: ['release'] }, async () => {
   const [, [separate, atomic]] = FIXES;
   const source = edited(REPAIRED, [[atomic, separate.replace(';', ".catch(ignore('CONNECTIONLOSS'));")]]);
   const { marks } = await grade(source, withoutHiddenFiles(LAB));
@@ -117,7 +117,7 @@ test.for([
 
 test(
   'a copy of the lab hands out only what its public scenarios use, and refuses a scenario that needs no work',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     skipPacking();
     const [lab, student] = [newFolder(), newFolder()];

@@ -78,7 +78,7 @@ test.for<[string, string, Edited, RegExp]>([
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
 });
 
-test('unsafe costs more than stuck, which costs more than a flaw that no run shows', { tags: ['full'] }, async () => {
+test('unsafe costs more than stuck, which costs more than a flaw that no run shows', { tags: ['release'] }, async () => {
   const pointsOf = async (edits: Edited): Promise<number> =>
     (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
   expect(

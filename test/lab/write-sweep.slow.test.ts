@@ -95,7 +95,7 @@ test.for(Object.entries(UNSAFE))('lab 5 fails a queue that %s', ([, { source, ru
 
 test.for(Object.entries(CORRECT))(
   'lab 5 gives full points to a queue that %s',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async ([, source]) => {
     expect(await gradeInSandbox({ ...taskForLab(LAB), source, file: 'repair.ts', seed: 1, seeds: 4 })).toMatchObject({
       points: 100,

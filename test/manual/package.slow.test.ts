@@ -9,7 +9,7 @@ import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { newFolder } from '../support/folder.ts';
 import { unpackPackage } from '../support/package.ts';
-import { IS_FULL_RUN, sampleWhere } from '../support/sample.ts';
+import { IS_SOAK, sampleWhere } from '../support/sample.ts';
 import { deadLinks } from '../tidy/pages.ts';
 import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 
@@ -97,7 +97,7 @@ function saveFile({ code, file }: Block): void {
 
 test.for(FOLLOWED_PAGES)('the commands in %s print what the page shows', (page) => {
   // No later command uses the copy of Zablab that `lab start` packs, and reduced-copy.slow.test.ts tests it in CI.
-  if (!IS_FULL_RUN) skipPacking();
+  if (!IS_SOAK) skipPacking();
 
   // The pages since the previous test ran no commands, but their files could get in this page's way.
   const earlier = IN_READING_ORDER.slice(0, IN_READING_ORDER.indexOf(page));

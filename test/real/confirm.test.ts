@@ -36,7 +36,7 @@ script: [partition: [[s3]], wait: 2s, heal: all, wait: 2s, partition: [[s3, c2]]
 `;
 
 suite('real server among simulated ones', findReference(), ({ jar }) => {
-  test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', { tags: ['full'] }, async () => {
+  test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', { tags: ['release'] }, async () => {
     const recording = join(newFolder(), 'real.ndjson');
     const { code, out, err } = await zablab(
       ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
@@ -49,7 +49,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect((await zablab(['run', recording])).out).toContain('I-LOSS (no committed write is lost) violated');
   });
 
-  test("a hunt's timed counterexample is confirmed in lockstep", { tags: ['full'] }, async () => {
+  test("a hunt's timed counterexample is confirmed in lockstep", { tags: ['release'] }, async () => {
     const [file, recording] = ['found.yaml', 'real.ndjson'].map((name) => join(newFolder(), name)) as [string, string];
     writeFileSync(file, TIMED);
     const { out } = await zablab(
@@ -113,7 +113,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
   });
 
-  test("a different reply is traced to the release's bug, and the real tree is read", { tags: ['full'] }, async () => {
+  test("a different reply is traced to the release's bug, and the real tree is read", { tags: ['release'] }, async () => {
     const stdin = `name: x
 clients: [{ name: alice, servers: s1 }]
 script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { zablab } from '../support/command-line.ts';
-import { IS_FULL_RUN } from '../support/sample.ts';
+import { IS_SOAK } from '../support/sample.ts';
 import { findBreaks, readKeptResults } from './breaks.ts';
 import { runCommandLine, type CommandRunner } from './command-lines.ts';
 
@@ -24,7 +24,7 @@ test.for(readKeptResults().filter(({ line }) => !line.includes('--real')))(
   async (kept) => {
     const { line } = kept;
     if (line.startsWith('lab start')) skipPacking();
-    const isSpawned = IS_FULL_RUN || NEEDS_PROCESS.test(line);
+    const isSpawned = IS_SOAK || NEEDS_PROCESS.test(line);
     const now = await runCommandLine('.', line, isSpawned ? undefined : runInThisProcess);
     expect(findBreaks(kept, now)).toEqual([]);
   },

@@ -44,7 +44,7 @@ const MEASURED: [number, string, number, number[]][] = [
 
 test.for(sampleWhere(MEASURED, ([rate, loss]) => rate === 20 && loss === '5%'))(
   'at %i writes a second and %s loss, latencies are within a factor of three of real ones',
-  { tags: ['full'] },
+  { tags: ['release'] },
   ([rate, loss, seconds, real]) => {
     const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
     expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);

@@ -220,7 +220,7 @@ const MEANWHILE = fc.constantFrom(
   'big: set /k, size: 10KB, async: true',
 );
 
-test('generated rolling changes raise no false alarm', { tags: ['full'] }, async () => {
+test('generated rolling changes raise no false alarm', { tags: ['release'] }, async () => {
   const head = `ensemble: { snapCount: 6, purgeInterval: 5s }
 clients: [{ name: big, address: 10.1.1.1, timeout: 1min }, { name: app, address: 10.1.1.1 }]`;
   const servers = fc.shuffledSubarray(['s1', 's2', 's3'], { minLength: 1 });

@@ -25,7 +25,7 @@ test("each planted bug's scenario fails with the bug, and passes without it", ()
 
 test(
   "a run's hash depends on its seed and on what clients get, but not on earlier runs",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const checkout = openCheckout();
     const edit = {

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { readOptions } from '../../scripts/soak/options.ts';
 import { newFolder } from '../support/folder.ts';
 
-const FULL = "{ tags: ['full'] }";
+const FULL = "{ tags: ['release'] }";
 
 function makeProject(files: Record<string, string>): string {
   const root = newFolder();

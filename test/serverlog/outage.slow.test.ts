@@ -108,7 +108,7 @@ describe.for(INCIDENTS)('the root cause of %s', (name) => {
     );
   });
 
-  test('stays when any one harmless entry is added', { tags: ['full'] }, () => {
+  test('stays when any one harmless entry is added', { tags: ['release'] }, () => {
     const { id } = verdictOf([log]);
     const changesIt = (entry: string): boolean =>
       [0.05, 0.5].some((share) => verdictOf(addEntries(log, [entry], share)).id !== id);

@@ -55,7 +55,7 @@ const SLIPS: [RegExp, Lines][] = [
 
 test.for(sampled)(
   'every right answer in %s still wins with extra reads, waits, and a corrected slip',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async ([file, text]) => {
     const scenario = parseScenario(text, file);
     const clients = ['alice', 'bob', 'carol'].filter((name) => text.includes(`name: ${name}`));

@@ -249,7 +249,7 @@ describe("a run's verdict is the same as after a minute of waiting", () => {
   };
 
   test('for a few pairs of faults', () => expect([0, 4, 12, 16].flatMap(disagreements)).toEqual([]));
-  test('for many', { tags: ['full'] }, () =>
+  test('for many', { tags: ['release'] }, () =>
     expect(Array.from({ length: 95 }, (_, i) => disagreements(i)).flat()).toEqual([]),
   );
 });

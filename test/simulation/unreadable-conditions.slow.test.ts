@@ -52,7 +52,7 @@ function evaluateIndependently(ensemble: Ensemble) {
   });
 }
 
-test('conditions agree with an independent evaluator throughout runs with faults', { tags: ['full'] }, () => {
+test('conditions agree with an independent evaluator throughout runs with faults', { tags: ['release'] }, () => {
   const seen = new Set<string>();
 
   for (let seed = 1; seed <= repeats(60, 8); seed++) {

@@ -47,7 +47,7 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
 
 test('a test with the tag "full" is skipped and counted, except in the soak', () => {
   const files = {
-    'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['full'] }, () => {});",
+    'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['release'] }, () => {});",
   };
 
   const inCi = outputOf('slow', files);

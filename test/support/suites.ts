@@ -13,7 +13,7 @@ export const notRun = 'not run';
 const BROWSERS: readonly string[] = ['browser', 'webkit', 'firefox'];
 
 /**
- * Defines a suite that is skipped without its tool. The tag `full` is the only other way to skip a test. `body` is
+ * Defines a suite that is skipped without its tool. The tag `release` is the only other way to skip a test. `body` is
  * called only when the tool was found.
  */
 export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void): void {

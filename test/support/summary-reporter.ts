@@ -1,13 +1,12 @@
-// Prints the end of a test run: the slowest files, the skipped suites, the retried tests, the tests and tiers left out,
+// Prints the end of a test run: the slowest tests, the skipped suites, the retried tests, the tests and tiers left out,
 // and one plain line of counts for log readers.
 
-import type { Reporter, SerializedError, TestModule } from 'vitest/node';
-import { isLeftToFullRun } from './sample.ts';
+import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
+import { RELEASE } from './release-tag.ts';
 import { notRun } from './suites.ts';
-import { leftOutLines, type Tier } from './tiers.ts';
+import { leftOutLines, tiersOfMode } from './tiers.ts';
 
-/** Number of test files from which a run counts as a whole tier. */
-const WHOLE_RUN = 100;
+const SLOW_TEST_MS = 2000;
 /** The quick tier's whole output should fit on a screen. */
 const SLOWEST_SHOWN = { quick: 3, long: 10 };
 
@@ -18,32 +17,42 @@ interface Counts {
 }
 
 export class SummaryReporter implements Reporter {
-  readonly #tiers: readonly Tier[];
+  readonly #mode: string;
 
-  constructor(tiers: readonly Tier[]) {
-    this.#tiers = tiers;
+  constructor(mode: string) {
+    this.#mode = mode;
   }
 
   onTestRunEnd(modules: readonly TestModule[], errors: readonly SerializedError[]): void {
-    const isQuick = this.#tiers.every((tier) => tier === 'quick');
+    const allTests = modules.flatMap((module) => [...module.children.allTests()]);
+    // Vitest reports the tests that a filter leaves out as skipped, but CI has run those.
+    const tests = this.#mode === RELEASE ? allTests.filter(isTaggedRelease) : allTests;
+
     const lines = [
-      ...slowest(modules, isQuick ? SLOWEST_SHOWN.quick : SLOWEST_SHOWN.long),
+      ...slowest(tests, this.#mode === 'quick' ? SLOWEST_SHOWN.quick : SLOWEST_SHOWN.long),
       ...suitesNotRun(modules),
       ...secondTries(modules),
-      ...testsLeftToFullRun(modules),
-      ...leftOutLines(this.#tiers),
-      closingLine(countsOf(modules, errors)),
+      ...testsLeftToRelease(tests),
+      ...leftOutLines(tiersOfMode(this.#mode)),
+      closingLine(countsOf(tests, modules, errors)),
     ];
     process.stdout.write(`${lines.join('\n')}\n`);
   }
 }
 
-/** Returns the slowest files of a whole tier, with the seconds that their tests took. */
-function slowest(modules: readonly TestModule[], count: number): string[] {
-  if (modules.length < WHOLE_RUN) return [];
-  const timed = modules.map((module) => ({ path: module.relativeModuleId, ms: module.diagnostic().duration }));
+const isTaggedRelease = (test: TestCase): boolean => test.tags.includes(RELEASE);
+
+/** Returns the lines that name the slowest tests, if any takes longer than a new test should. */
+function slowest(tests: readonly TestCase[], count: number): string[] {
+  const timed = tests.map((test) => ({ test, ms: test.diagnostic()?.duration ?? 0 }));
   const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, count);
-  return [`slowest files: ${longest.map(({ path, ms }) => `${path} ${Math.round(ms / 1000)} s`).join(', ')}`];
+  if (!longest.some(({ ms }) => ms > SLOW_TEST_MS)) return [];
+
+  const lines = longest.map(({ test, ms }) => {
+    const seconds = (ms / 1000).toFixed(1).padStart(6);
+    return `${seconds} s  ${test.module.relativeModuleId} > ${test.fullName}`;
+  });
+  return ['Slowest tests:', ...lines];
 }
 
 function suitesNotRun(modules: readonly TestModule[]): string[] {
@@ -51,11 +60,9 @@ function suitesNotRun(modules: readonly TestModule[]): string[] {
   return names.filter((name) => name.startsWith(notRun));
 }
 
-function testsLeftToFullRun(modules: readonly TestModule[]): string[] {
-  const count = modules.flatMap((module) => [...module.children.allTests()]).filter(isLeftToFullRun).length;
-  return count === 0
-    ? []
-    : [`Skipped for their tag "full": ${count} (\`npm run soak\` runs them, and more cases of the others)`];
+function testsLeftToRelease(tests: readonly TestCase[]): string[] {
+  const count = tests.filter((test) => isTaggedRelease(test) && test.result().state === 'skipped').length;
+  return count === 0 ? [] : [`Skipped for their tag "release": ${count} (\`.ci/run release\` runs them)`];
 }
 
 function secondTries(modules: readonly TestModule[]): string[] {
@@ -74,19 +81,14 @@ function secondTries(modules: readonly TestModule[]): string[] {
  * Counts the results. A file that fails outside its tests, and an error outside any test, each count as one failure.
  * Otherwise the line could look green in a red run.
  */
-function countsOf(modules: readonly TestModule[], errors: readonly SerializedError[]): Counts {
-  const counts: Counts = { passed: 0, failed: errors.length, skipped: 0 };
-  for (const module of modules) {
-    let failedTests = 0;
-    for (const test of module.children.allTests()) {
-      const { state } = test.result();
-      if (state === 'passed') counts.passed += 1;
-      else if (state === 'failed') failedTests += 1;
-      else counts.skipped += 1;
-    }
-    counts.failed += failedTests === 0 && module.state() === 'failed' ? 1 : failedTests;
-  }
-  return counts;
+function countsOf(tests: readonly TestCase[], modules: readonly TestModule[], errors: readonly SerializedError[]): Counts {
+  const passed = tests.filter((test) => test.result().state === 'passed').length;
+  const failed = tests.filter((test) => test.result().state === 'failed').length;
+  const brokenFiles = modules.filter(
+    (module) => module.state() === 'failed' && [...module.children.allTests('failed')].length === 0,
+  );
+
+  return { passed, failed: failed + brokenFiles.length + errors.length, skipped: tests.length - passed - failed };
 }
 
 function closingLine({ passed, failed, skipped }: Counts): string {

@@ -176,7 +176,7 @@ test('the expiry of a session that no client received names neither an owner nor
   ]);
 });
 
-test('a history can have more different calls than a function can have arguments', { tags: ['full'] }, () => {
+test('a history can have more different calls than a function can have arguments', { tags: ['release'] }, () => {
   const calls = Array.from({ length: 200_000 }, (_, at): NarrationLine => {
     return { event: at, at, kind: 'call', text: `get /${at}/a → no reply`, reasons: [] };
   });

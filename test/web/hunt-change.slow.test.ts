@@ -21,7 +21,7 @@ import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
 import { zablab } from '../support/command-line.ts';
-import { everyNth, IS_FULL_RUN, repeats } from '../support/sample.ts';
+import { everyNth, IS_SOAK, repeats } from '../support/sample.ts';
 
 async function settingsFor(source: string, servers: number | null = null): Promise<HuntSettings> {
   const { notes, change } = await checkChange({ source, servers });
@@ -110,9 +110,9 @@ function expectNoEarlyVote(repro: string): void {
 }
 
 test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
-  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_FULL_RUN });
+  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_SOAK });
   expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
-  if (IS_FULL_RUN) expectNoEarlyVote(refined.repro);
+  if (IS_SOAK) expectNoEarlyVote(refined.repro);
 });
 
 test('the explanation of that lost write leaves out a vote from before its candidate led', async () => {
@@ -131,7 +131,7 @@ test('a leftover request is no harm, so the search continues', async () => {
 
 test(
   'a commit that needs three acks shows an outage, although the first violation is only a leftover request',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     expect(refine(await settingsFor(THREE_ACKS))).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
   },
@@ -171,7 +171,7 @@ test('the page and the terminal explain the harm, and not the wrong state that c
   expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
 
   // The terminal also replays the run without each fault, so CI gives it one that's minimized.
-  const [stdin, rule] = IS_FULL_RUN ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
+  const [stdin, rule] = IS_SOAK ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
   const { out } = await zablab(['explain', '-'], { stdin });
   expect(out).toMatch(
     new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'),

@@ -18,7 +18,7 @@ describe.for(withHistory)('%s', ([file, text]) => {
 
   test.for(['1', '2', '3'])(
     'seed %s: each key moment occurs between the beginning and the end',
-    { tags: ['full'] },
+    { tags: ['release'] },
     (seed) => {
       const { begin, end, points } = outlineOfRun(openRun(scenario, { seed }));
       expect(points.map(({ event }) => event !== null && event > begin && event <= end)).toEqual(

@@ -129,7 +129,7 @@ const pathOf = (txn: Txn): string | undefined => (bodyOf(txn) as { path?: string
 
 test(
   'Next rests where its animation ends, before the next step, and the branch goes no further',
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const wrong = runs().flatMap(({ seed, rests, session }) => [
       ...(session.bug === null ? [] : [session.bug]),

@@ -10,7 +10,7 @@ import { driveLoad } from '../../../src/cli/bench/wire-load.ts';
 import { memoryTerminal, runInTerminal, zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
-test('bench --json prints the figures of one part in the documented shape', { tags: ['full'] }, async () => {
+test('bench --json prints the figures of one part in the documented shape', { tags: ['release'] }, async () => {
   const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
   expect({ code, err }).toEqual({ code: 0, err: '' });
   const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
@@ -19,7 +19,7 @@ test('bench --json prints the figures of one part in the documented shape', { ta
   expect(figures.map(({ id }) => id)).not.toContain('lock-test');
 });
 
-test('bench --quick --json prints every figure in the documented shape', { tags: ['full'] }, async () => {
+test('bench --quick --json prints every figure in the documented shape', { tags: ['release'] }, async () => {
   const { code, out, err } = await zablab(['bench', '--quick', '--json']);
   expect({ code, err }).toEqual({ code: 0, err: '' });
   const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
@@ -28,7 +28,7 @@ test('bench --quick --json prints every figure in the documented shape', { tags:
   expect(figures.map(({ id }) => id).sort()).toEqual(small.sort());
 });
 
-test('bench applications prints its own figures', { tags: ['full'] }, async () => {
+test('bench applications prints its own figures', { tags: ['release'] }, async () => {
   const { figures } = benchJson.parse(JSON.parse((await zablab(['bench', 'applications', '--quick', '--json'])).out));
   expect(figures.map(({ id }) => id).sort()).toEqual(
     Object.keys(BENCHMARKS)

@@ -13,7 +13,7 @@ async function compared(scenario: string, folder: string): Promise<BuildComparis
 
 test(
   'explain --against names a wrong value in memory and its line, before any event shows it',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const { folder, file, line } = buildWith(
       'client/read-thread.ts',
@@ -32,7 +32,7 @@ test(
 
 test(
   'explain --against names the line that requested an effect which the other build drops',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const { folder, file, line } = buildWith(
       'zab/sync-request-processor.ts',
@@ -68,7 +68,7 @@ script:
 
 test(
   'a purge that deletes a needed log is a step of the explanation, and --against names its line',
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const { folder, file, line } = buildWith('zab/purge-task.ts', 'zxid < firstLog', 'zxid <= firstLog');
     const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.'];

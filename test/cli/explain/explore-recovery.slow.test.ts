@@ -84,7 +84,7 @@ test.for([
   ['partition', CUT_LEADER],
 ] as const)(
   'ordinary runs with a %s at a random time show only listed results',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async ([name, fault]) => {
     const race = [...WRITE, ...SYNC_AND_READ];
     const bounds = name === 'crash' ? { crashes: 1, on: 's3' } : {};

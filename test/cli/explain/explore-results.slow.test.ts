@@ -102,7 +102,7 @@ test('two followers can both be two writes behind, and the saved run shows it', 
 
 test(
   "two reads in a row can overtake a commit while another session's write is pending on its server",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const clients = [
       { name: 'alice', servers: 's2' },

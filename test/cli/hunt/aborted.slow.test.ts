@@ -64,7 +64,7 @@ test('a hunt reports an endless loop with its seed and continues', () => {
   expect(saved(folder)).toMatchObject({ runs: SECOND - FIRST, complete: true });
 });
 
-test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['full'] }, async () => {
+test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['release'] }, async () => {
   const folder = newFolder();
   const mark = join(folder, 'looping');
   const argv = [

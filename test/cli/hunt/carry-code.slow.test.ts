@@ -121,7 +121,7 @@ test('a rule that hangs during the search for harm ends it, and the broken rule 
   expectHangReported(await zablab(['hunt', '--merge', folder]));
 });
 
-test("the command's own watchdog ends a search for harm that hangs", { tags: ['full'] }, async () => {
+test("the command's own watchdog ends a search for harm that hangs", { tags: ['release'] }, async () => {
   expectHangReported(
     await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']),
   );

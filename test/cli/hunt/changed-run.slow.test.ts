@@ -25,7 +25,7 @@ function bugFlags(code: string): string[] {
 
 test(
   'an edit that changes a stat is saved as a short run, and the printed command shows the same difference',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const { folder } = buildWith(
       'server/tree/znode.ts',
@@ -67,7 +67,7 @@ test(
 
 test(
   "a changed rule's run is saved by the printed command, merged, and replaced when the hunt is resumed",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const flags = [...bugFlags('export const rearmsWatches = false;'), '--invariant', 'I-LEAD', '--no-shrink'];
     const shown = await hunt(...flags, '--seeds', '2..3');
@@ -100,7 +100,7 @@ test('explain says what a client sees differently in a run that violates nothing
 
 test(
   'a finding says whether the other checkout has it too, and no longer counts consulted rules',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const flags = ['--bug', 'commit-with-minority', '--runs', '9', '--no-shrink'];
     const harmless = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false').folder;
@@ -111,7 +111,7 @@ test(
   },
 );
 
-test("an installed package's finding says that the other checkout doesn't have it", { tags: ['full'] }, () => {
+test("an installed package's finding says that the other checkout doesn't have it", { tags: ['release'] }, () => {
   // The copy is like an installed package, and has a bug of its own.
   const edited = buildWith(
     'server/tree/znode.ts',

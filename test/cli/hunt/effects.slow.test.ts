@@ -53,7 +53,7 @@ test("a rule that has an effect doesn't hide one that was never tested", async (
 
 test(
   'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const bug = [
       '--bug',
@@ -95,7 +95,7 @@ test("runs that were saved without counts don't pass for runs without an effect"
   );
 });
 
-test('the closing line gives the whole time', { tags: ['full'] }, async () => {
+test('the closing line gives the whole time', { tags: ['release'] }, async () => {
   const folder = newFolder();
   const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
   const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
@@ -103,7 +103,7 @@ test('the closing line gives the whole time', { tags: ['full'] }, async () => {
   expect(out).toContain(`events in ${tenthsText(wallMsTotal * 1000)}\n`);
 });
 
-test('--against is inconclusive for an edit that no run reaches', { tags: ['full'] }, async () => {
+test('--against is inconclusive for an edit that no run reaches', { tags: ['release'] }, async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const { code, out } = await hunt('--runs', '2', '--against', folder);
   expect(code).toBe(0);

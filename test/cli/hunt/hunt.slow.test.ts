@@ -363,7 +363,7 @@ test('hunt skips and lists seeds that crash every worker thread', () => {
   expect(status).toBe(1);
 });
 
-test('hunt gets the same results with two worker threads as with one job', { tags: ['full'] }, async () => {
+test('hunt gets the same results with two worker threads as with one job', { tags: ['release'] }, async () => {
   const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
   const { stdout } = runNode(['src/cli/zablab.mjs', ...argv, '--jobs', '2']);
   const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {

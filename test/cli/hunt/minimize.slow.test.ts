@@ -7,7 +7,7 @@ import type { HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { startNode } from '../../support/node-process.ts';
-import { IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
+import { IS_SOAK, repeats, sampleOf } from '../../support/sample.ts';
 
 async function hunt(flags: readonly string[], interruptAt?: string): Promise<{ out: string; err: string }> {
   const child = startNode(['src/cli/zablab.mjs', 'hunt', ...flags]);
@@ -48,7 +48,7 @@ test.for(sampleOf(HUNTS_OF_TWO_BUGS, 1))(
   },
 );
 
-test("Ctrl-C while a release's runs are minimized keeps every bug", { tags: ['full'] }, async () => {
+test("Ctrl-C while a release's runs are minimized keeps every bug", { tags: ['release'] }, async () => {
   const { out, err } = await hunt(
     ['--preset', '3.6.2', '--runs', '3', '--jobs', '2', '--level', 'detail'],
     'Minimizing',
@@ -66,5 +66,5 @@ test("a release's bugs are listed once, and their harm is the same whether or no
   expect(err).toMatch(/^(Checking whether .*\n\n)?$/);
   expect(out).toMatch(/^Found [^]*\n {2}zablab explain \S+\n/);
   expect(harmsIn(out).length).toBeGreaterThan(0);
-  if (IS_FULL_RUN) expect(harmsIn((await zablab(['hunt', ...flags, '--out', newFolder()])).out)).toEqual(harmsIn(out));
+  if (IS_SOAK) expect(harmsIn((await zablab(['hunt', ...flags, '--out', newFolder()])).out)).toEqual(harmsIn(out));
 });

@@ -67,7 +67,7 @@ test('a chunk in a thread stops when the command says so', async () => {
   await pool.close();
 });
 
-test("a hunt's budget ends a chunk that would take many times as long", { tags: ['full'] }, () => {
+test("a hunt's budget ends a chunk that would take many times as long", { tags: ['release'] }, () => {
   // Each seed takes a fraction of a second, so a whole chunk would far outlast the budget.
   const source =
     'export async function app(zk) { for (;;) await zk.sleep(20).then(() => zk.set("/", "")).catch(() => {}); }';

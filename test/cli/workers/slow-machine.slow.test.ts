@@ -62,7 +62,7 @@ test('a hunt or sweep of chosen seeds has no time limit unless it gets one', () 
 
 test(
   'a counterexample is refined in the same way if a run is frozen until the watchdog interrupts it',
-  { tags: ['full'] },
+  { tags: ['release'] },
   async ({ onTestFinished }) => {
     const order = await orderFor('commit-with-minority');
     const undisturbed = await refineUntil(order, () => false);

@@ -23,7 +23,7 @@ const MARKED_OUTPUT = /^([^]*?)printwatches is on\n/;
 const EVENTS_MS = 200;
 
 suite("Debian's zkCli", findReference(), (reference) => {
-  test('prints what was recorded', { tags: IS_RECORDING ? [] : ['full'], timeout: 300_000 }, async () => {
+  test('prints what was recorded', { tags: IS_RECORDING ? [] : ['release'], timeout: 300_000 }, async () => {
     const servers = await referenceTarget(BASE_RELEASE, reference).start(SETUP);
     onTestFinished(() => servers.stop());
 

@@ -35,7 +35,7 @@ test('a frozen leader costs only the short sessions in the simulation', async ()
 });
 
 suite('Curator', findCurator(), (jars) => {
-  test('loses and replaces the sessions that the simulation predicts', { tags: ['full'] }, async () => {
+  test('loses and replaces the sessions that the simulation predicts', { tags: ['release'] }, async () => {
     const classes = newFolder();
     execFileSync('javac', [
       ...JVM.map((flag) => `-J${flag}`),

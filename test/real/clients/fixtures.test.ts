@@ -8,7 +8,7 @@ import { JVM } from '../../conformance/reference.ts';
 import { blocksOf, isAsShown } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { IS_FULL_RUN } from '../../support/sample.ts';
+import { IS_SOAK } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { runToEnd } from './process.ts';
 import { findCurator, findKazoo, findPytest9 } from './tools.ts';
@@ -157,7 +157,7 @@ suite('Curator', findCurator(), () => {
 
   test(
     'the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
       expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
@@ -174,12 +174,12 @@ suite('Curator', findCurator(), () => {
     const select = (reruns: string): Promise<string> =>
       shell(project, run.replace(/--scan-class-?path.*/, `--select-iteration 'method:SweepTest#creates[${reruns}]'`));
     await shell(project, `mkdir -p src/test/java\ncp ${files.join(' ')} src/test/java`);
-    if (IS_FULL_RUN) expect(await select('2')).toMatch(/Rerun 2 can't run alone[^]* 1 tests failed/);
+    if (IS_SOAK) expect(await select('2')).toMatch(/Rerun 2 can't run alone[^]* 1 tests failed/);
     expect(await select('0..2')).toMatch(/1 failed, 1 passed[^]* 1 tests failed/);
 
     // Rerun 2 carries the verdict, but it's rerun 1's fault that breaks the test.
     expect(await select('2')).toMatch(/NodeExistsException[^]*lose-reply[^]* 1 tests failed/);
-    if (!IS_FULL_RUN) return;
+    if (!IS_SOAK) return;
 
     await shell(project, "sed -i 's/create()/create().orSetData()/' src/test/java/SweepTest.java");
     expect(await select('1,2')).toMatch(/every fault but lose-reply[^]* 2 tests successful[^]* 0 tests failed/);

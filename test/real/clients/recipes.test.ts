@@ -83,7 +83,7 @@ suite('kazoo', findKazoo(), (python) => {
 });
 
 suite('Curator', findCurator(), (jars) => {
-  test("Curator's recipes get no warnings", { tags: ['full'] }, () => {
+  test("Curator's recipes get no warnings", { tags: ['release'] }, () => {
     const classes = newFolder();
     execFileSync('javac', [
       ...JVM.map((flag) => `-J${flag}`),

@@ -136,13 +136,13 @@ for (const [name, start, tool] of ENGINES) {
       host.close();
     });
 
-    test('an application has the same hash as in Node', { tags: ['full'] }, async () => {
+    test('an application has the same hash as in Node', { tags: ['release'] }, async () => {
       const { events, traceHash } = JSON.parse((await zablab(['run', 'apps/master-failover', '--json'])).out);
       await open(`#s=apps/master-failover&e=${events}`);
       expect(await hashAt(events)).toBe(traceHash);
     });
 
-    test('one press in a lesson sends one write', { tags: ['full'] }, async () => {
+    test('one press in a lesson sends one write', { tags: ['release'] }, async () => {
       await open('#s=lessons/02-one-two-done');
       await click(/^Send Alice’s write/);
       await shown(/This write is zxid 1\.4/);
@@ -169,7 +169,7 @@ for (const [name, start, tool] of ENGINES) {
       expect(await hashAt(event)).toBe(hash);
     });
 
-    test("a lab's starter is graded, and fails in the same run", { tags: ['full'] }, async () => {
+    test("a lab's starter is graded, and fails in the same run", { tags: ['release'] }, async () => {
       await open('#labs=vote');
       await click(/^Grade/);
       expect(await shown(/\d+ of 100 points/)).toBe('0 of 100 points');
@@ -183,7 +183,7 @@ for (const [name, start, tool] of ENGINES) {
       expectSameInEveryEngine('lab', (await readLink(fragment)).link.hash);
     });
 
-    test('a hunt finds and minimizes the same run as in Node', { tags: ['full'] }, async () => {
+    test('a hunt finds and minimizes the same run as in Node', { tags: ['release'] }, async () => {
       await open('#hunt');
       await click(/^Remove ZOOKEEPER/);
       await click(/^/, '.hunt-field [role=combobox]');

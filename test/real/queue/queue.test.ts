@@ -122,7 +122,7 @@ suite('redis', findRedis(), () => {
     expect(filesIn(there)).toEqual(filesIn(here));
   });
 
-  test('a queued hunt of an application carries its source, and gives the same files', { tags: ['full'] }, async () => {
+  test('a queued hunt of an application carries its source, and gives the same files', { tags: ['release'] }, async () => {
     const [here, there] = [newFolder(), newFolder()];
     const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
     await work();
@@ -131,7 +131,7 @@ suite('redis', findRedis(), () => {
     expect(filesIn(there)).toEqual(filesIn(here));
   });
 
-  test('a queued experiment gives the same results as one in this process', { tags: ['full'] }, async () => {
+  test('a queued experiment gives the same results as one in this process', { tags: ['release'] }, async () => {
     await work();
     const [csv, plot] = [join(newFolder(), 'x.csv'), join(newFolder(), 'x.svg')];
     const { code } = await zablab([
@@ -151,7 +151,7 @@ suite('redis', findRedis(), () => {
 
   test(
     'queued grading matches single-threaded grading, even for identical submissions',
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const folder = newFolder();
       const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
@@ -172,7 +172,7 @@ suite('redis', findRedis(), () => {
 
   test(
     "a hunt for a mutation of one's own goes to the worker that has its file, and no code goes with it",
-    { tags: ['full'] },
+    { tags: ['release'] },
     async () => {
       const [mine, here, there] = [join(newFolder(), 'mine.mjs'), newFolder(), newFolder()];
       writeFileSync(

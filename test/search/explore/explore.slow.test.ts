@@ -9,7 +9,7 @@ import { buildExplorationModel, type ExplorationModel } from '../../../src/searc
 import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun, type RunOptions } from '../../../src/simulation/run-scenario.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 
 function model(name: string): Scenario {
   const file = `scenarios/models/${name}.yaml`;
@@ -44,7 +44,7 @@ test('fine exploration of one write covers more orders and finds the same outcom
   expect(explored.outcomes).toEqual(exploreModel('one-write').outcomes);
 });
 
-test('coarse exploration of two writers finds exactly two outcomes, one for each winner', { tags: ['full'] }, () => {
+test('coarse exploration of two writers finds exactly two outcomes, one for each winner', { tags: ['release'] }, () => {
   const { outcomes, ...explored } = exploreModel('two-writers');
   expect(sizeOf({ outcomes, ...explored })).toEqual({
     states: 5955,
@@ -61,7 +61,7 @@ test('coarse exploration of two writers finds exactly two outcomes, one for each
 
 test(
   'with one power loss, fine exploration reaches every outcome that coarse exploration does',
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
     const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
@@ -137,7 +137,7 @@ test('exploration tries a fault in every state without exceeding the fault budge
 });
 
 test.for<[string, string, RunOptions, BoundOverrides]>([
-  ['one write, fine', 'one-write', { mode: 'fine' }, IS_FULL_RUN ? {} : { depth: 16 }],
+  ['one write, fine', 'one-write', { mode: 'fine' }, IS_SOAK ? {} : { depth: 16 }],
   ['a crash at any time', 'one-write', {}, { crashes: 1, depth: repeats(6, 4) }],
   [
     'power loss, restart and election',

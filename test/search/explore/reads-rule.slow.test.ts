@@ -58,7 +58,7 @@ function expectRuleHolds(requests: readonly string[]): void {
   expect(exploreReads(question.steps).toSorted(), requests.join(', ')).toEqual(allowed.map(String).toSorted());
 }
 
-test('both followers can stay two writes behind for several reads', { tags: ['full'] }, () => {
+test('both followers can stay two writes behind for several reads', { tags: ['release'] }, () => {
   const reads = ['bob get /a', 'carol get /a'];
   expectRuleHolds(['alice set /a', 'alice set /a', 'alice set /a', ...reads, ...reads]);
 });

@@ -112,7 +112,7 @@ test("the workbench's search finds an application's bug, and keeps the recovery 
   expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: 'I-APP', event });
 });
 
-test("the workbench's search shortens a pause to little more than the session timeout", { tags: ['full'] }, () => {
+test("the workbench's search shortens a pause to little more than the session timeout", { tags: ['release'] }, () => {
   const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
   runToCompletion(steps);
   expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);

@@ -108,7 +108,7 @@ test("the workbench's search walks too, counts each walk, and keeps only the fau
   expect(search.found?.clicks.length).toBeLessThanOrEqual(5);
 });
 
-test.for([0, 1, 2])('walks find race %i, whose faults are harmless with the fix', { tags: ['full'] }, (i) => {
+test.for([0, 1, 2])('walks find race %i, whose faults are harmless with the fix', { tags: ['release'] }, (i) => {
   const runSeed = makeSeedRunner({ ...SETTINGS, script: raceMistakes()[i]! });
   const repro = runSeed(16).find?.repro ?? '';
 

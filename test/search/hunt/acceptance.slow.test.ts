@@ -18,7 +18,7 @@ import { HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/st
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { acquireLock } from '../../../src/zookeeper/client/lock-recipe.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = {
   preset: 'fixed',
@@ -52,7 +52,7 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
 
   expect(unfinished).toEqual([]);
   expect(totals.rareStates.size).toBeGreaterThan(1);
-  if (IS_FULL_RUN) expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]);
+  if (IS_SOAK) expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]);
   expect(totals.exercised.get('I-WORK')).toBeGreaterThan(0.8 * totals.runs);
 });
 
@@ -82,7 +82,7 @@ const hangs: Decisions['client']['acquires'] = function* (path, tag, decide) {
   return outcome;
 };
 
-test('a lock that hangs is a counterexample that replays and shrinks', { tags: ['full'] }, () => {
+test('a lock that hangs is a counterexample that replays and shrinks', { tags: ['release'] }, () => {
   const { id } = addCustomMutation(
     { id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] },
     '',

@@ -46,7 +46,7 @@ test('a harmless change gets 100 endings and 1,000 seeds, unless time is up afte
   expect(runs).toEqual(Array.from({ length: Math.min(1101, 201 + most) }, () => null));
 });
 
-test("runs that crash are reported, and don't end the search", { tags: ['full'] }, () => {
+test("runs that crash are reported, and don't end the search", { tags: ['release'] }, () => {
   const fail = (): boolean => {
     throw new Error('oh');
   };

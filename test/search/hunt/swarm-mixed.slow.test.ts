@@ -3,7 +3,7 @@ import { notesOf } from '../../../src/actions/note.ts';
 import type { World } from '../../../src/kernel/world.ts';
 import { incrementTally, type Tally } from '../../../src/search/hunt/observations.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 import { expectSwarmHolds, SYNCS } from './swarm.ts';
 
 const FAULTS = [
@@ -44,7 +44,7 @@ test('with timed faults, thread priorities, delays, and shared recipes, `fixed` 
   // The other runs permanently lost their quorum.
   expect(exercised.get('I-LIVE')).toBeGreaterThan(repeats(270, 25));
   expect(successOf(all)).toBeGreaterThan(0.75);
-  if (IS_FULL_RUN) expect(successOf(acls)).toBeGreaterThan(0.5);
+  if (IS_SOAK) expect(successOf(acls)).toBeGreaterThan(0.5);
 });
 
 /** Share of successful calls. Ignores calls whose reply was lost with the connection; their outcome is unknown. */

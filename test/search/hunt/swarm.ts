@@ -7,7 +7,7 @@ import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { incrementTally, addTally, type Tally } from '../../../src/search/hunt/observations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { SWARM_FAULTS, drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 
 /**
  * A range of seeds to run on `fixed`. In the soak, the files `swarm-*.test.ts` share at least ten million checked
@@ -105,7 +105,7 @@ export function expectSwarmHolds({
   expect(events).toBeGreaterThan((eventsMin * sample) / count / 2);
   expect(missing.length, missing.join()).toBeLessThan(happens.length / 4);
   expect(unexercised.length, unexercised.join()).toBeLessThan(exercised.size / 4);
-  if (IS_FULL_RUN) {
+  if (IS_SOAK) {
     expect(events).toBeGreaterThan(eventsMin);
     expect(missing).toEqual([]);
     expect(unexercised).toEqual([]);

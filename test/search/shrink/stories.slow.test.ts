@@ -107,7 +107,7 @@ test("minimizing keeps a lost write, although the session alone would do, and na
 
 test(
   'a run that loses only a session or a reconfiguration gives way to one that loses a write',
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const losesNoWrite = (repro: string): boolean =>
       prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;

@@ -3,7 +3,7 @@ import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { trackCoverage } from '../../../src/search/hunt/coverage-gaps.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 
 test('generated runs violate nothing on `fixed`, and their faults land on messages of every phase', () => {
   const facts = new Set<string>();
@@ -25,5 +25,5 @@ test('generated runs violate nothing on `fixed`, and their faults land on messag
   );
   const missed = boundaries.filter((each) => !facts.has(`fault after ${each}`));
   expect(missed.length).toBeLessThan(boundaries.length / 2);
-  if (IS_FULL_RUN) expect(missed).toEqual([]);
+  if (IS_SOAK) expect(missed).toEqual([]);
 });

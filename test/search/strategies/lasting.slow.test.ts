@@ -103,7 +103,7 @@ test.for([1, 2, 5])("lasting runs of a user's %i voters violate nothing", (voter
 
 test(
   "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
     expect(strategy).toBe('thorough');
@@ -120,7 +120,7 @@ test('the story of an oversized close names the session that it ends', async () 
 
 test(
   "a lasting run's oversized close is saved as a short scenario that `explain` can tell",
-  { tags: ['full'] },
+  { tags: ['release'] },
   async () => {
     const out = newFolder();
     const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;

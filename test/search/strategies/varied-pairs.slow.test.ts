@@ -72,7 +72,7 @@ test('a few varied seeds bring many pairs together, and draw only the listed fau
 
 test(
   `every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`,
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
   },

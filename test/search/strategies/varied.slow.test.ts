@@ -76,7 +76,7 @@ test("the user's own ensemble keeps its settings and clients", () => {
 
 test(
   'the load sends requests while a fault lasts, a server synchronizes, or the membership changes',
-  { tags: ['full'] },
+  { tags: ['release'] },
   () => {
     const met = new Set<string>();
     for (const plan of plans.filter(({ load }) => load !== undefined)) {

@@ -43,7 +43,7 @@ test.for([
   expect(find).toMatchObject({ property, mutations: [bug], repro: expect.any(String) });
 });
 
-test("the default hunt minimizes a walk's find, and saves a scenario that replays", { tags: ['full'] }, async () => {
+test("the default hunt minimizes a walk's find, and saves a scenario that replays", { tags: ['release'] }, async () => {
   const out = newFolder();
   const { strategy, found } = await huntJson('--bug leader-keeps-unlogged-write --seed 33 --out', out);
   expect(strategy).toBe('thorough');

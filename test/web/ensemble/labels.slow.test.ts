@@ -183,7 +183,7 @@ function stagesOfSteps(id: string, presses: number): StageViewModel[] {
   });
 }
 
-test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', { tags: ['full'] }, (id) => {
+test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', { tags: ['release'] }, (id) => {
   const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
   const labels = pictures.flatMap((picture) => picture.labels);
   const shortened = labels.flatMap(({ occupant, wording }) => {
@@ -199,7 +199,7 @@ test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', {
   expect(labels).not.toEqual([]);
 });
 
-test('on a laptop, nine steps of ten name all their messages', { tags: ['full'] }, () => {
+test('on a laptop, nine steps of ten name all their messages', { tags: ['release'] }, () => {
   const ids = [
     'sync/sync-09-another-branch',
     'sync/sync-03-one-too-many',

@@ -18,7 +18,7 @@ import type { ServerDecisions } from '../../../src/zookeeper/server/decisions.ts
 import { CLIENT_PORT } from '../../../src/zookeeper/server/protocol.ts';
 import { checkHistory, recordHistory, type History } from '../../support/client-history.ts';
 import { parseOperation } from '../../support/parse-operation.ts';
-import { IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
+import { IS_SOAK, repeats, sampleOf } from '../../support/sample.ts';
 import { startAll } from '../../support/start-all.ts';
 
 const CLIENTS = 4;
@@ -146,7 +146,7 @@ test.for(['fine', 'coarse'] as const)(
     );
 
     for (const error of ['OK', 'CONNECTIONLOSS', 'NONODE', 'NODEEXISTS', 'NOTEMPTY']) expect(errors).toContain(error);
-    if (IS_FULL_RUN) {
+    if (IS_SOAK) {
       expect(total('client-expired')).toBeGreaterThan(0);
       expect(errors).toContain('SESSIONEXPIRED');
     }

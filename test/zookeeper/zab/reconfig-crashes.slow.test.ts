@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { DecisionTable } from '../../../src/mutations/mutation.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
 import { listRestarts, risksLoss, serversOf, tryRestart, type MemberChange } from '../../support/reconfig-crashes.ts';
-import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 
 const CHANGES = {
   'growing from one voter to two': { from: [1], to: [1, 2] },
@@ -50,7 +50,7 @@ test.for<[keyof ZabDecisions, keyof typeof CHANGES, string, number[]]>([
   ['dropsRoundOfEmptyVote', 'growing from one voter to two', 'no leader', [1]],
 ])('the same crashes show the harm of %s while %s', { timeout: TIMEOUT_MS }, ([rule, change, harm, crashed]) => {
   const withRule = (table: DecisionTable): DecisionTable => ({ ...table, zab: { ...table.zab, [rule]: true } });
-  const isTried = (sids: readonly number[]): boolean => IS_FULL_RUN || sids.join() === crashed.join();
+  const isTried = (sids: readonly number[]): boolean => IS_SOAK || sids.join() === crashed.join();
   const findHarm = (): boolean => {
     for (const restart of listRestarts(CHANGES[change], withRule, isTried)) {
       const isWorthTrying = harm !== 'I-LOSS' || risksLoss(CHANGES[change], restart);
