@@ -33,12 +33,12 @@ jobs:
       image: node:26-bookworm
       # Otherwise process 1 is `tail`, which reaps no orphans, so a killed process would seem alive.
       options: --init
-    # This limit is what keeps CI from growing. If a job reaches it, sample its slowest files instead of raising it.
+    # This limit is what keeps CI from growing. If a job reaches it, shrink or tag its slowest tests instead of raising it.
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        tier: [downloads, slow --shard=1/4, slow --shard=2/4, slow --shard=3/4, slow --shard=4/4, browser, real]
+        tier: [downloads, slow --shard=1/2, slow --shard=2/2, browser, real]
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -36,13 +36,16 @@ test('CI runs one tier alone, and refuses an unknown one', () => {
   expect(runCi(['browsers'])).toMatchObject({ status: 2, calls: [] });
 });
 
-test('an option goes to the long tiers, or to the soak', () => {
+test('an option goes to the long tiers, the release tests, or the soak', () => {
+  expect(runCi(['release', '--shard=2/2']).calls).toEqual(['npx vitest run --mode release --shard=2/2']);
   expect(runCi(['slow', '--shard=1/4']).calls).toEqual(['npx vitest run --mode slow --shard=1/4']);
   expect(runCi(['soak', '--minutes=5']).calls).toEqual(['npm run soak -- --minutes=5']);
 });
 
 test('CI prints its time, also after a failure', () => {
-  for (const failing of ['', 'npx']) expect(runCi(['slow'], failing).stdout).toMatch(/^CI took \d+ min \d+ s\.\n$/m);
+  for (const failing of ['', 'npx']) {
+    expect(runCi(['slow'], failing).stdout).toMatch(/^CI took \d+ min \d+ s, and \d+ s of CPU time\.\n$/m);
+  }
 });
 
 test('a failed check ends CI, although tools are being installed beside it', () => {

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { readOptions } from '../../scripts/soak/options.ts';
 import { newFolder } from '../support/folder.ts';
 
-const FULL = "{ tags: ['release'] }";
+const RELEASE = "{ tags: ['release'] }";
 
 function makeProject(files: Record<string, string>): string {
   const root = newFolder();
@@ -35,42 +35,51 @@ function soak(cwd: string, ...args: string[]) {
   return { status, output: stdout + stderr };
 }
 
-test('a soak runs only files with further cases, keeps no progress, and prints a command that repeats a failure', () => {
-  const root = makeProject({
-    'example.test.ts': "test('is only an example', () => {});",
-    'helper.ts': "export { repeats } from '../support/sample.ts';",
-    'sampled.test.ts': "import { repeats } from './helper.ts'; test('counts', () => expect(repeats(9, 1)).toBe(9));",
-    'unlucky.test.ts': `test('draws', ${FULL}, () => expect(process.env.ZABLAB_SEED).not.toBe('13'));`,
-  });
-  const before = readdirSync(root);
+test(
+  'a soak runs only files with further cases, keeps no progress, and prints a command that repeats a failure',
+  { tags: ['release'] },
+  () => {
+    const root = makeProject({
+      'example.test.ts': `test('is only an example', ${RELEASE}, () => {});`,
+      'helper.ts': "export { repeats, SEED } from '../support/sample.ts';",
+      'sampled.test.ts': "import { repeats } from './helper.ts'; test('counts', () => expect(repeats(9, 1)).toBe(9));",
+      'unlucky.test.ts': `import { SEED } from './helper.ts'; test('draws', ${RELEASE}, () => expect(SEED).not.toBe(13));`,
+    });
+    const before = readdirSync(root);
 
-  const { status, output } = soak(root, '--seed', '13');
-  expect(status).toBe(1);
-  expect(output).toMatch(/Ran 2 of 2 files[^]*FAILED test\/unlucky.test.ts > draws\n[^]*\n1 passed, 1 failed\n/);
-  expect(output).toMatch(/ at .*unlucky.test.ts/);
-  expect(output).not.toContain('node_modules');
-  expect(readdirSync(root)).toEqual(before);
+    const { status, output } = soak(root, '--seed', '13');
+    expect(status).toBe(1);
+    expect(output).toMatch(/Ran 2 of 2 files[^]*FAILED test\/unlucky.test.ts > draws\n[^]*\n1 passed, 1 failed\n/);
+    expect(output).toMatch(/ at .*unlucky.test.ts/);
+    expect(output).not.toContain('node_modules');
+    expect(readdirSync(root)).toEqual(before);
 
-  const repeated = soak(root, .../npm run soak -- (.*)/.exec(output)![1]!.split(' '));
-  expect(repeated).toEqual({ status: 1, output: expect.stringMatching(/not to be '13'[^]*\n0 passed, 1 failed/) });
-  expect(soak(root, '--seed', '14').status).toBe(0);
-});
+    const repeated = soak(root, .../npm run soak -- (.*)/.exec(output)![1]!.split(' '));
+    expect(repeated).toEqual({ status: 1, output: expect.stringMatching(/not to be 13[^]*\n0 passed, 1 failed/) });
+    expect(soak(root, '--seed', '14').status).toBe(0);
+  },
+);
 
-test('a soak that ends on time stops a test that never yields, and keeps the failures so far', async () => {
-  const root = makeProject({
-    'endless.test.ts': `import { writeFileSync } from 'node:fs';
-test('fails', ${FULL}, () => expect(1).toBe(2));
+test(
+  'a soak that ends on time stops a test that never yields, and keeps the failures so far',
+  { tags: ['release'] },
+  async () => {
+    const root = makeProject({
+      'endless.test.ts': `import { writeFileSync } from 'node:fs';
+import { SEED } from '../support/sample.ts';
+test('fails', () => expect(SEED).toBe(2));
 test('leaks an error', () => new Promise((done) => { setTimeout(done, 500); Promise.reject(new Error('a leak')); }));
 test('blocks', () => { writeFileSync('pid', String(process.pid)); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0); });`,
-  });
+    });
 
-  const { status, output } = soak(root, '--minutes', '0.3');
-  expect(status).toBe(1);
-  expect(output).toMatch(/a leak[^]*Ran 0 of 1 files.*\n(FAILED .*\n){2}.*--seed \d+ test\/endless.test.ts\n/);
+    const { status, output } = soak(root, '--minutes', '0.3');
+    expect(status).toBe(1);
+    expect(output).toMatch(/a leak[^]*Ran 0 of 1 files.*\n(FAILED .*\n){2}.*--seed \d+ test\/endless.test.ts\n/);
 
-  const pid = readFileSync(join(root, 'pid'), 'utf8');
-  await expect.poll(() => spawnSync('ps', ['-p', pid]).status).toBe(1);
-});
+    const pid = readFileSync(join(root, 'pid'), 'utf8');
+    await expect.poll(() => spawnSync('ps', ['-p', pid]).status).toBe(1);
+  },
+);
 
 test("a file that can't load fails the soak", () => {
   const root = makeProject({ 'broken.test.ts': "throw new Error('no such thing');" });
@@ -80,8 +89,8 @@ test("a file that can't load fails the soak", () => {
   });
 });
 
-test('-u updates the golden file of a full test', () => {
-  const root = makeProject({ 'a.test.ts': `test('says', ${FULL}, () => expect('new').toMatchFileSnapshot('a.txt'));` });
+test('-u updates the golden file of a soaked test', { tags: ['release'] }, () => {
+  const root = makeProject({ 'a.test.ts': "test('says', () => expect('new').toMatchFileSnapshot('a.txt'));" });
   writeFileSync(join(root, 'test/a.txt'), 'old');
 
   expect(soak(root, 'a.test', '-u').status).toBe(0);

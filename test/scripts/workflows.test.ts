@@ -30,3 +30,9 @@ test("every job's container has a process that reaps orphans", () => {
   const containers = (jobs as { container?: { options?: string } }[]).flatMap(({ container }) => container ?? []);
   expect(new Set(containers.map(({ options }) => options))).toEqual(new Set(['--init']));
 });
+
+test('the release tests have a nightly job of their own, beside the soak', () => {
+  const { jobs } = parse(readFileSync('.github/workflows/nightly.yml', 'utf8'));
+  expect(jobs.release.steps).toContainEqual({ run: 'bash .ci/run release' });
+  expect(jobs.soak.steps).toContainEqual({ run: 'bash .ci/run soak --minutes=30' });
+});

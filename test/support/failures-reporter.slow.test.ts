@@ -11,7 +11,7 @@ describe.skip('not run: java (install a JDK)', () => test('runs', () => {}));`;
 const FAILING = `test('subtracts', () => { console.log('a clue'); expect(2 - 1).toBe(3); });
 test('divides', () => {});`;
 
-function outputOf(mode: string, files: Record<string, string>, variables = {}): string {
+function outputOf(mode: string, files: Record<string, string>): string {
   const root = newFolder();
   mkdirSync(join(root, 'test'));
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
@@ -19,14 +19,17 @@ function outputOf(mode: string, files: Record<string, string>, variables = {}): 
   writeFileSync(
     join(root, 'vitest.config.mjs'),
     `import config from ${JSON.stringify(resolve('vitest.config.ts'))};
-export default (env) => ({ test: { globals: true, tags: config(env).test.projects[0].test.tags, reporters: config(env).test.reporters } });`,
+export default (env) => {
+  const { projects, reporters, tagsFilter } = config(env).test;
+  return { test: { globals: true, tags: projects[0].test.tags, reporters, tagsFilter } };
+};`,
   );
 
   for (const [name, code] of Object.entries(files)) writeFileSync(join(root, 'test', name), code);
 
   const words = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--mode', mode];
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('ZABLAB'));
-  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', ...variables };
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
   const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8', env });
   return stdout + stderr;
 }
@@ -45,18 +48,29 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
   expect(output).not.toMatch(/good\.test|chatter|✓/);
 });
 
-test('a test with the tag "full" is skipped and counted, except in the soak', () => {
-  const files = {
-    'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['release'] }, () => {});",
-  };
+const TAGGED = {
+  'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['release'] }, () => {});",
+};
 
-  const inCi = outputOf('slow', files);
-  expect(inCi).toContain('Skipped for their tag "full": 2 ');
-  expect(inCi).toContain('1 passed, 0 failed, 2 skipped\n');
+test('the tiers skip and count the tests with the tag "release"', () => {
+  const output = outputOf('slow', TAGGED);
+  expect(output).toContain('Skipped for their tag "release": 2 ');
+  expect(output).toContain('1 passed, 0 failed, 2 skipped\n');
+});
 
-  const inFull = outputOf('slow', files, { ZABLAB_ALL_SEEDS: '1' });
-  expect(inFull).not.toContain('Skipped');
-  expect(inFull).toContain('3 passed, 0 failed\n');
+test('the mode "release" runs only the tests with that tag', () => {
+  const output = outputOf('release', TAGGED);
+  expect(output).not.toContain('Skipped');
+  expect(output).toContain('\n2 passed, 0 failed\n');
+});
+
+test('a run names its ten slowest tests, slowest first', () => {
+  const waits =
+    "test.for([...Array(11).fill(0), 2100])('waits %i ms', (ms) => new Promise((done) => setTimeout(done, ms)));";
+  const output = outputOf('slow', { 'waits.test.js': waits });
+  expect(output).toMatch(
+    /Slowest tests:\n +\d+\.\d s {2}test\/waits.test.js > waits 2100 ms\n(.* waits 0 ms\n){9}Left out/,
+  );
 });
 
 test('the long tiers name each file as it ends', () => {

@@ -81,7 +81,11 @@ function secondTries(modules: readonly TestModule[]): string[] {
  * Counts the results. A file that fails outside its tests, and an error outside any test, each count as one failure.
  * Otherwise the line could look green in a red run.
  */
-function countsOf(tests: readonly TestCase[], modules: readonly TestModule[], errors: readonly SerializedError[]): Counts {
+function countsOf(
+  tests: readonly TestCase[],
+  modules: readonly TestModule[],
+  errors: readonly SerializedError[],
+): Counts {
   const passed = tests.filter((test) => test.result().state === 'passed').length;
   const failed = tests.filter((test) => test.result().state === 'failed').length;
   const brokenFiles = modules.filter(
