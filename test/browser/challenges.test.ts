@@ -24,9 +24,8 @@ const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons
   );
 });
 
-/** These lessons' solutions use the links' menus and the console. */
-const SAMPLED_LESSONS = ['lessons/02-one-two-done', 'lessons/counting-guests'];
-const SAMPLE = sampleWhere(CHALLENGES, ({ id }) => SAMPLED_LESSONS.includes(id));
+/** This lesson's solution uses the links' menus. lessons.test.ts solves a challenge in the console. */
+const SAMPLE = sampleWhere(CHALLENGES, ({ id }) => id === 'lessons/02-one-two-done');
 
 /** A wait this long may be for a session to expire. */
 const EXPIRY_SECONDS = 4;

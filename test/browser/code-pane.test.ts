@@ -134,7 +134,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.violation-steps', { hasText: /second'? is not defined/ }).waitFor();
   });
 
-  test('the bar says since when an application has been broken', async () => {
+  test('the bar says since when an application has been broken', { tags: ['release'] }, async () => {
     const page = await bench.open('#s=apps/lock&seed=1&e=900', { ...LAPTOP, colorScheme: 'dark' });
     await openPanel(page, 'Code');
     await page.locator('.try-bar .ui-switch').click();

@@ -78,7 +78,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a run opened during the search is left alone', async () => {
+  test('a run opened during the search is left alone', { tags: ['release'] }, async () => {
     const page = await openAtViolation();
     const release = await delayRequests(page, '**/job-worker-*.js');
     await compareButton(page).click();

@@ -147,30 +147,34 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test("a failed reconfiguration's notice appears only with its run, until one succeeds", async () => {
-    const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
-    const notice = region(page, 'Notices').getByText('numeric IDs');
-    const enter = async (command: string): Promise<void> => {
-      await page.locator('.zk-input').fill(command);
-      await page.keyboard.press('Enter');
-    };
+  test(
+    "a failed reconfiguration's notice appears only with its run, until one succeeds",
+    { tags: ['release'] },
+    async () => {
+      const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
+      const notice = region(page, 'Notices').getByText('numeric IDs');
+      const enter = async (command: string): Promise<void> => {
+        await page.locator('.zk-input').fill(command);
+        await page.keyboard.press('Enter');
+      };
 
-    await page.locator('.lesson-say', { hasText: 'reconfig -remove 3' }).waitFor();
-    await enter('reconfig -remove paris3,paris4');
-    await notice.waitFor();
+      await page.locator('.lesson-say', { hasText: 'reconfig -remove 3' }).waitFor();
+      await enter('reconfig -remove paris3,paris4');
+      await notice.waitFor();
 
-    await link(page, 'Labs').click();
-    await notice.waitFor({ state: 'detached' });
-    await dropText(page, '\0\0\0\u0001', 'binary.yaml');
-    await region(page, 'Notices').getByText('binary.yaml').waitFor();
-    await page.goBack();
-    await notice.waitFor();
+      await link(page, 'Labs').click();
+      await notice.waitFor({ state: 'detached' });
+      await dropText(page, '\0\0\0\u0001', 'binary.yaml');
+      await region(page, 'Notices').getByText('binary.yaml').waitFor();
+      await page.goBack();
+      await notice.waitFor();
 
-    await enter('reconfig -remove 3,4');
-    await expect.poll(() => page.locator('.notice').count()).toBe(0);
-  });
+      await enter('reconfig -remove 3,4');
+      await expect.poll(() => page.locator('.notice').count()).toBe(0);
+    },
+  );
 
-  test('"This attempt is over" goes away with the attempt', async () => {
+  test('"This attempt is over" goes away with the attempt', { tags: ['release'] }, async () => {
     const page = await open(lessonAddress('lessons/on-two-disks', 9));
     const choose = async (server: string, item: RegExp): Promise<void> => {
       await page.locator(`.lesson-stage [data-name="${server}"]`).getByRole('button').press('Enter');
@@ -188,18 +192,22 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  test("Protocol shows a follower saving the leader's history under Synchronization", { tags: ['release'] }, async () => {
-    const page = await open(lessonAddress('lessons/on-two-disks', 1));
-    await dropText(page, PROTOCOL_LESSON);
-    await page.getByRole('button', { name: 'The history' }).waitFor();
+  test(
+    "Protocol shows a follower saving the leader's history under Synchronization",
+    { tags: ['release'] },
+    async () => {
+      const page = await open(lessonAddress('lessons/on-two-disks', 1));
+      await dropText(page, PROTOCOL_LESSON);
+      await page.getByRole('button', { name: 'The history' }).waitFor();
 
-    // The pane's rules would answer the question.
-    expect(await page.locator('.lesson-panes').count()).toBe(0);
-    await press(page, 'The history');
-    await page.getByText(GUIDE_TEXT.right).waitFor();
-    const phases = page.locator('.protocol-rules > div', {
-      has: page.locator('[aria-current=true]', { hasText: 'accept' }),
-    });
-    await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
-  });
+      // The pane's rules would answer the question.
+      expect(await page.locator('.lesson-panes').count()).toBe(0);
+      await press(page, 'The history');
+      await page.getByText(GUIDE_TEXT.right).waitFor();
+      const phases = page.locator('.protocol-rules > div', {
+        has: page.locator('[aria-current=true]', { hasText: 'accept' }),
+      });
+      await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
+    },
+  );
 });

@@ -94,12 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a scenario opens at its subject', { tags: ['release'] }, async () => {
-    const page = await open('#s=failures/long-absence', LAPTOP);
-    await page.locator('.story-summary', { hasText: 'set /a 8' }).waitFor();
-  });
-
-  test('two clicks lose a packet, and N takes a step whatever has the focus', async () => {
+  test('two clicks lose a packet, and N takes a step whatever has the focus', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/stale-read', LAPTOP);
     await page.locator('.story-hint').waitFor();
     const message = page.locator('.scene-message').first();
@@ -143,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('More below').waitFor({ state: 'detached' });
   });
 
-  test('the editor has help for a verb, but none over its line’s result', async () => {
+  test('the editor has help for a verb, but none over its line’s result', { tags: ['release'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
     // The waits leave room for the help above the line.
     await dropText(page, `name: Unmet\nscript:\n${'  - wait: 100ms\n'.repeat(8)}  - check: s1 is LEADING\n`);

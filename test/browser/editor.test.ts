@@ -61,7 +61,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { openAt } = bench;
 
-  test('a drag ends when a shorter scenario replaces the text', async () => {
+  test('a drag ends when a shorter scenario replaces the text', { tags: ['release'] }, async () => {
     const page = await openAt(700);
     await openScript(page);
     const { x, y } = (await editor(page).locator('.cm-line').nth(4).boundingBox())!;
@@ -74,7 +74,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.mouse.up();
   });
 
-  test('help closes when a shorter scenario replaces the text', async () => {
+  test('help closes when a shorter scenario replaces the text', { tags: ['release'] }, async () => {
     const page = await openAt(700);
     await openScript(page);
 
@@ -87,7 +87,7 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).getByText('Short').click();
   });
 
-  test('an error appears below its line with an example, which fixes it', async () => {
+  test('an error appears below its line with an example, which fixes it', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: mine\nensemble: 5\n');
@@ -127,7 +127,7 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 100);
   });
 
-  test('a template starts a new scenario, and a failing line says why', async () => {
+  test('a template starts a new scenario, and a failing line says why', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await page.locator('.run-title').click();
     await page.getByRole('menuitem', { name: /^New scenario/ }).click();
@@ -147,20 +147,24 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => shown(page)).toContain('name: My partition');
   });
 
-  test("a refused line doesn't inherit the result of the line that it was split from", { tags: ['release'] }, async () => {
-    const page = await openAt(100);
-    const resultsOn = (text: string) => page.locator('.cm-line', { hasText: text }).locator('.cm-result');
-    await openScript(page);
-    await rewrite(page, 'script:\n  - until: all serving\nexpect:\n  - leader elected');
-    await resultsOn('leader elected').waitFor();
+  test(
+    "a refused line doesn't inherit the result of the line that it was split from",
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(100);
+      const resultsOn = (text: string) => page.locator('.cm-line', { hasText: text }).locator('.cm-result');
+      await openScript(page);
+      await rewrite(page, 'script:\n  - until: all serving\nexpect:\n  - leader elected');
+      await resultsOn('leader elected').waitFor();
 
-    await page.keyboard.insertText('\n  - /x exists on all');
-    await page.getByText('Error on line 5').waitFor();
-    expect(await resultsOn('/x exists on all').count()).toBe(0);
-    expect(await resultsOn('all serving').count()).toBe(1);
-  });
+      await page.keyboard.insertText('\n  - /x exists on all');
+      await page.getByText('Error on line 5').waitFor();
+      expect(await resultsOn('/x exists on all').count()).toBe(0);
+      expect(await resultsOn('all serving').count()).toBe(1);
+    },
+  );
 
-  test("a line's result runs the text and goes to its moment, and Run stays there", async () => {
+  test("a line's result runs the text and goes to its moment, and Run stays there", { tags: ['release'] }, async () => {
     const page = await openAt(100, 'basics/first-steps', { viewport: { width: 1366, height: 650 } });
     const resultOf = (text: string) => editor(page).locator('.cm-line', { hasText: text }).getByRole('button');
     await openScript(page);
@@ -205,7 +209,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(scrolled, { timeout: 30_000 }).toBeGreaterThan(200);
   });
 
-  test('Use this inserts the line that a warning names', async () => {
+  test('Use this inserts the line that a warning names', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /config v1\n');
@@ -225,7 +229,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('option', { name: 'followers' }).waitFor();
   });
 
-  test('completion catches up with what was typed while the worker was busy', async () => {
+  test('completion catches up with what was typed while the worker was busy', { tags: ['release'] }, async () => {
     const page = await openAt(100);
     await openScript(page);
     await page.evaluate(() => {
@@ -248,22 +252,26 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('option', { name: /^link/ }).waitFor();
   });
 
-  test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
-    await page.keyboard.type('  - lin');
-    const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
-    await help.waitFor();
-    await saveScreenshot(page, 'script-completion');
-    const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
-    expect(inner.width).toBeGreaterThan(250);
-    expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
-    await page.keyboard.press('Tab');
-    await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
-    await editor(page).getByText('kill', { exact: true }).hover();
-    await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
-  });
+  test(
+    'completion shows its whole help inside the editor, and Tab inserts the example',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
+      await page.keyboard.type('  - lin');
+      const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
+      await help.waitFor();
+      await saveScreenshot(page, 'script-completion');
+      const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
+      expect(inner.width).toBeGreaterThan(250);
+      expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
+      await page.keyboard.press('Tab');
+      await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
+      await editor(page).getByText('kill', { exact: true }).hover();
+      await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
+    },
+  );
 
   test('each click adds a script line, and the saved file reproduces the run elsewhere', async () => {
     const page = await openAt(650);
@@ -423,13 +431,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
   });
 
-  test('axe finds no accessibility violations in the editor on a phone in dark mode', { tags: ['release'] }, async () => {
-    const page = await openAt(100, 'basics/first-steps', {
-      colorScheme: 'dark',
-      viewport: { width: 390, height: 844 },
-    });
-    await dropText(page, 'name: mine\nensemble: three\n');
-    await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
-    expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
-  });
+  test(
+    'axe finds no accessibility violations in the editor on a phone in dark mode',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(100, 'basics/first-steps', {
+        colorScheme: 'dark',
+        viewport: { width: 390, height: 844 },
+      });
+      await dropText(page, 'name: mine\nensemble: three\n');
+      await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
+      expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
+    },
+  );
 });

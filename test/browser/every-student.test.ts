@@ -137,7 +137,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("the workbench announces a typed command's reply once", async () => {
+  test("the workbench announces a typed command's reply once", { tags: ['release'] }, async () => {
     const page = await openAt(900, 'basics/live-ensemble', { reducedMotion: 'reduce' });
     const heard = await recordAnnouncements(page);
     const prompt = page.getByRole('textbox', { name: 'Command for alice' });
@@ -206,18 +206,22 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('one switch turns off the single-key shortcuts, and stays off after a reload', { tags: ['release'] }, async () => {
-    const page = await openAt(650);
-    await page.keyboard.press('?');
-    await page.getByRole('switch', { name: 'Single-key shortcuts' }).press(' ');
-    await page.reload();
-    await atEvent(page, 650);
-    for (const key of ['n', 'f', '?', ' ', 'ArrowLeft']) await page.keyboard.press(key);
-    await atEvent(page, 649);
-    expect(await page.locator('.present, [role=dialog]').count()).toBe(0);
-    await page.keyboard.press('Control+k');
-    await page.getByRole('dialog').waitFor();
-  });
+  test(
+    'one switch turns off the single-key shortcuts, and stays off after a reload',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(650);
+      await page.keyboard.press('?');
+      await page.getByRole('switch', { name: 'Single-key shortcuts' }).press(' ');
+      await page.reload();
+      await atEvent(page, 650);
+      for (const key of ['n', 'f', '?', ' ', 'ArrowLeft']) await page.keyboard.press(key);
+      await atEvent(page, 649);
+      expect(await page.locator('.present, [role=dialog]').count()).toBe(0);
+      await page.keyboard.press('Control+k');
+      await page.getByRole('dialog').waitFor();
+    },
+  );
 
   test('forced colors keep the states of records, switches, tabs, and menus', { tags: ['release'] }, async () => {
     const page = await openAt(650);

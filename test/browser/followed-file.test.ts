@@ -66,7 +66,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('following survives a reload in the middle of a rerun', async () => {
+  test('following survives a reload in the middle of a rerun', { tags: ['release'] }, async () => {
     const { page, save } = await follow(scenario('First'));
     await titled(page, 'First').waitFor();
     await page.waitForFunction(() => Object.keys(sessionStorage).some((key) => key.endsWith('followed-file')));
@@ -88,32 +88,28 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 'Third').waitFor();
   });
 
-  test(
-    "a save doesn't replace an edit made in the browser, and the page never writes the file",
-    { tags: ['release'] },
-    async () => {
-      const { page, save, named, stop } = await follow(scenario('First'));
-      await titled(page, 'First').waitFor();
-      await runCommand(page, 'Edit scenario', /^Edit/);
-      const editor = page.locator('.scenario-editor .cm-content');
-      await editor.click();
-      await page.keyboard.press('ControlOrMeta+End');
-      await page.keyboard.type('# my note');
+  test("a save doesn't replace an edit made in the browser, and the page never writes the file", async () => {
+    const { page, save, named, stop } = await follow(scenario('First'));
+    await titled(page, 'First').waitFor();
+    await runCommand(page, 'Edit scenario', /^Edit/);
+    const editor = page.locator('.scenario-editor .cm-content');
+    await editor.click();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type('# my note');
 
-      save(scenario('Second'));
-      await notices(page).getByText('mine.yaml was saved').waitFor();
-      expect(await editor.textContent()).toContain('# my note');
+    save(scenario('Second'));
+    await notices(page).getByText('mine.yaml was saved').waitFor();
+    expect(await editor.textContent()).toContain('# my note');
 
-      await notices(page).getByRole('button', { name: 'Open the file' }).click();
-      await titled(page, 'Second').waitFor();
-      expect(await page.evaluate(() => JSON.stringify(Object.values(localStorage)))).toContain('# my note');
-      expect(readFileSync(named, 'utf8')).toBe(scenario('Second'));
+    await notices(page).getByRole('button', { name: 'Open the file' }).click();
+    await titled(page, 'Second').waitFor();
+    expect(await page.evaluate(() => JSON.stringify(Object.values(localStorage)))).toContain('# my note');
+    expect(readFileSync(named, 'utf8')).toBe(scenario('Second'));
 
-      bench.expectError(/Failed to load resource.*zablab-followed-file/);
-      await stop();
-      await notices(page).getByText('No longer following mine.yaml').waitFor();
-    },
-  );
+    bench.expectError(/Failed to load resource.*zablab-followed-file/);
+    await stop();
+    await notices(page).getByText('No longer following mine.yaml').waitFor();
+  });
 
   test('a file that starts with a mistake runs once it is fixed', { tags: ['release'] }, async () => {
     const { page, save } = await follow(scenario('First', 'kil: s2'));

@@ -63,14 +63,14 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("the Labs page's header has no link back, because the site's menu has one", async () => {
+  test("the Labs page's header has no link back, because the site's menu has one", { tags: ['release'] }, async () => {
     const page = await bench.blank({});
     await page.goto(`${bench.address}#labs`);
     await page.locator('.labs-page > header h1').waitFor();
     expect(await page.locator('.labs-page > header a').allTextContents()).toEqual(['Course plan and grading']);
   });
 
-  test("the Hunt page's radio buttons don't take the browser's color", async () => {
+  test("the Hunt page's radio buttons don't take the browser's color", { tags: ['release'] }, async () => {
     const page = await bench.blank({});
     await page.goto(bench.address);
     await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Workbench' }).click();
@@ -81,40 +81,32 @@ suite('browser', findChromium(), (chromium) => {
     expect(await radio.evaluate((input) => getComputedStyle(input).accentColor)).not.toBe('auto');
   });
 
-  test('a server log that is dropped on the home page opens the incident report', { tags: ['release'] }, async () => {
-    const page = await open();
-    await page.evaluate(() => {
-      const dataTransfer = new DataTransfer();
-      const line = '2024-01-01 10:00:00,000 [myid:1] - INFO  [QuorumPeer[myid=1]:QuorumPeer@1430] - LOOKING\n';
-      dataTransfer.items.add(new File([line], 'zookeeper.log'));
-      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-    });
-    await page.locator('main').getByText('zookeeper.log').first().waitFor();
-    expect(new URL(page.url()).hash).toBe('#incident');
-  });
+  test(
+    "on a phone, the page says that it's a simulation, a long note fits, and the menu names its server",
+    { tags: ['release'] },
+    async () => {
+      const page = await open('', { viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
+      expect((await page.getByText(HOME_TEXT.kind).boundingBox())!.y).toBeLessThan(100);
+      await press(page, 'Menu');
+      expect(await page.getByRole('navigation').getByRole('link').count()).toBe(8);
+      await page.keyboard.press('Escape');
+      await page.getByRole('navigation').waitFor({ state: 'hidden' });
 
-  test("on a phone, the page says that it's a simulation, a long note fits, and the menu names its server", async () => {
-    const page = await open('', { viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
-    expect((await page.getByText(HOME_TEXT.kind).boundingBox())!.y).toBeLessThan(100);
-    await press(page, 'Menu');
-    expect(await page.getByRole('navigation').getByRole('link').count()).toBe(8);
-    await page.keyboard.press('Escape');
-    await page.getByRole('navigation').waitFor({ state: 'hidden' });
+      await press(page, HOME_TEXT.own);
+      await page.getByRole('textbox').fill('七点在卡罗尔的咖啡馆和鲍勃一起吃晚饭');
+      await page.keyboard.press('Enter');
+      await headline(page, HOME_TEXT.way.headline).waitFor();
+      const edges = await page
+        .locator('.value-card')
+        .evaluateAll((cards) =>
+          cards.flatMap((card) => [card.getBoundingClientRect().left, card.getBoundingClientRect().right]),
+        );
 
-    await press(page, HOME_TEXT.own);
-    await page.getByRole('textbox').fill('七点在卡罗尔的咖啡馆和鲍勃一起吃晚饭');
-    await page.keyboard.press('Enter');
-    await headline(page, HOME_TEXT.way.headline).waitFor();
-    const edges = await page
-      .locator('.value-card')
-      .evaluateAll((cards) =>
-        cards.flatMap((card) => [card.getBoundingClientRect().left, card.getBoundingClientRect().right]),
-      );
-
-    expect(edges.filter((x) => x < 0 || x > 390)).toEqual([]);
-    await press(page, /^s2, follower/);
-    await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
-  });
+      expect(edges.filter((x) => x < 0 || x > 390)).toEqual([]);
+      await press(page, /^s2, follower/);
+      await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
+    },
+  );
 
   test("the keyboard can use a server's buttons, cut a link, and wipe a disk", { tags: ['release'] }, async () => {
     const page = await open();
@@ -167,16 +159,20 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, 'Saved. Alice has her confirmation.').waitFor();
   });
 
-  test("killing the leader before the write is confirmed doesn't count as an attempt", async () => {
-    const page = await open();
-    await press(page, 'Write your own note');
-    await press(page, 'Save it');
-    await press(page, /^s3, leader/);
-    await page.getByRole('group').getByRole('button', { name: 'Kill' }).click();
-    await headline(page, VERDICT_TEXTS['too-early'].headline).waitFor();
-    await press(page, 'Try again');
-    await headline(page, 'Saved. Alice has her confirmation.').waitFor();
-  });
+  test(
+    "killing the leader before the write is confirmed doesn't count as an attempt",
+    { tags: ['release'] },
+    async () => {
+      const page = await open();
+      await press(page, 'Write your own note');
+      await press(page, 'Save it');
+      await press(page, /^s3, leader/);
+      await page.getByRole('group').getByRole('button', { name: 'Kill' }).click();
+      await headline(page, VERDICT_TEXTS['too-early'].headline).waitFor();
+      await press(page, 'Try again');
+      await headline(page, 'Saved. Alice has her confirmation.').waitFor();
+    },
+  );
 
   test('Start over is in view on a small laptop', { tags: ['release'] }, async () => {
     const page = await open('', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });

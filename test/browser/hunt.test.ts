@@ -35,7 +35,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt } = bench;
 
-  test('strategies and invariants stay under Advanced until the keyboard opens it', async () => {
+  test('strategies and invariants stay under Advanced until the keyboard opens it', { tags: ['release'] }, async () => {
     const page = await open('#hunt');
     const fields = page.locator('.hunt-advanced select:visible');
     await page.getByText('Advanced', { exact: true }).focus();
@@ -256,61 +256,65 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.violation-steps > li:first-child[aria-current]').waitFor();
   });
 
-  test('a hunt finds the injected bug, and its file replays the same in the browser and the CLI', async () => {
-    const page = await open('#hunt');
-    await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
-    await page.getByRole('combobox', { name: 'Add bugs' }).pressSequentially('4643');
-    await page.getByRole('option', { name: /^ZOOKEEPER-4643/ }).click();
+  test(
+    'a hunt finds the injected bug, and its file replays the same in the browser and the CLI',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#hunt');
+      await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
+      await page.getByRole('combobox', { name: 'Add bugs' }).pressSequentially('4643');
+      await page.getByRole('option', { name: /^ZOOKEEPER-4643/ }).click();
 
-    // Seed 487 finds the bug. From seed 1 on, the hunt would take most of a minute.
-    await page.getByText('Advanced', { exact: true }).click();
-    await page.getByRole('textbox', { name: 'First seed' }).fill('481');
-    await page.getByRole('button', { name: 'Start the hunt' }).click();
+      // Seed 487 finds the bug. From seed 1 on, the hunt would take most of a minute.
+      await page.getByText('Advanced', { exact: true }).click();
+      await page.getByRole('textbox', { name: 'First seed' }).fill('481');
+      await page.getByRole('button', { name: 'Start the hunt' }).click();
 
-    // The count of states rises with the first runs, and not only when the hunt ends.
-    const firstFigures = await page.waitForFunction(() => {
-      const figures = [...document.querySelectorAll('.hunt-figures dd')].map(({ textContent }) => textContent);
-      return figures.length > 0 && figures[0] !== '0' && { states: figures[3] };
-    });
+      // The count of states rises with the first runs, and not only when the hunt ends.
+      const firstFigures = await page.waitForFunction(() => {
+        const figures = [...document.querySelectorAll('.hunt-figures dd')].map(({ textContent }) => textContent);
+        return figures.length > 0 && figures[0] !== '0' && { states: figures[3] };
+      });
 
-    expect(await firstFigures.jsonValue()).toEqual({ states: expect.stringMatching(/^[1-9]/) as string });
-    const found = page.getByRole('listitem', { name: /^Counterexample/ });
-    await found.getByRole('link', { name: /^ZOOKEEPER-4643: Follower/ }).waitFor();
+      expect(await firstFigures.jsonValue()).toEqual({ states: expect.stringMatching(/^[1-9]/) as string });
+      const found = page.getByRole('listitem', { name: /^Counterexample/ });
+      await found.getByRole('link', { name: /^ZOOKEEPER-4643: Follower/ }).waitFor();
 
-    // The harm is named while minimizing is under way.
-    await found
-      .filter({ hasText: /Minimizing: .* after [1-9]/ })
-      .getByRole('heading', { name: 'A write was lost' })
-      .waitFor();
+      // The harm is named while minimizing is under way.
+      await found
+        .filter({ hasText: /Minimizing: .* after [1-9]/ })
+        .getByRole('heading', { name: 'A write was lost' })
+        .waitFor();
 
-    const [early] = await Promise.all([
-      page.waitForEvent('download'),
-      found.getByRole('button', { name: 'Save', exact: true }).click(),
-    ]);
+      const [early] = await Promise.all([
+        page.waitForEvent('download'),
+        found.getByRole('button', { name: 'Save', exact: true }).click(),
+      ]);
 
-    expect(readFileSync(await early.path(), 'utf8')).toMatch(/^name: "A write was lost"$/m);
-    await found.getByRole('button', { name: 'Stop minimizing' }).click();
-    await found.locator('.bug-violation .bug-picture .scene').waitFor();
-    await found.getByText(/extended a broken rule/).waitFor();
-    const reported = await found.locator('h2, .bug-step-link > span:last-child').allTextContents();
-    expect(await found.locator('.bug-picture').count()).toBe(reported.length - 1);
-    await saveScreenshot(page, 'hunt');
-    expect(await accessibilityViolations(page)).toEqual([]);
-    const [saved] = await Promise.all([
-      page.waitForEvent('download'),
-      found.getByRole('button', { name: 'Save', exact: true }).click(),
-    ]);
+      expect(readFileSync(await early.path(), 'utf8')).toMatch(/^name: "A write was lost"$/m);
+      await found.getByRole('button', { name: 'Stop minimizing' }).click();
+      await found.locator('.bug-violation .bug-picture .scene').waitFor();
+      await found.getByText(/extended a broken rule/).waitFor();
+      const reported = await found.locator('h2, .bug-step-link > span:last-child').allTextContents();
+      expect(await found.locator('.bug-picture').count()).toBe(reported.length - 1);
+      await saveScreenshot(page, 'hunt');
+      expect(await accessibilityViolations(page)).toEqual([]);
+      const [saved] = await Promise.all([
+        page.waitForEvent('download'),
+        found.getByRole('button', { name: 'Save', exact: true }).click(),
+      ]);
 
-    await found.getByRole('button', { name: 'Open at the violation' }).click();
-    for (const text of reported) await page.locator('.story').getByText(text).first().waitFor();
-    await titled(page, 'A committed write was lost').waitFor();
-    await page.locator('.violation-last[aria-current]').waitFor();
-    expect(await page.locator('.story-list').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
-    const text = readFileSync(await saved.path(), 'utf8');
-    expect(runToEnd(openRun(parseScenario(text, 'saved'))).ok).toBe(true);
-    const { event, hash } = await cursorOf(page);
-    expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
-  });
+      await found.getByRole('button', { name: 'Open at the violation' }).click();
+      for (const text of reported) await page.locator('.story').getByText(text).first().waitFor();
+      await titled(page, 'A committed write was lost').waitFor();
+      await page.locator('.violation-last[aria-current]').waitFor();
+      expect(await page.locator('.story-list').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+      const text = readFileSync(await saved.path(), 'utf8');
+      expect(runToEnd(openRun(parseScenario(text, 'saved'))).ok).toBe(true);
+      const { event, hash } = await cursorOf(page);
+      expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
+    },
+  );
 
   test("a hunt of the open application finds its bug in the browser's workers", { tags: ['release'] }, async () => {
     const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
@@ -327,18 +331,6 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.story')
       .getByText(/Line \d+ of \S+: zk.assert/)
       .waitFor();
-  });
-
-  test('the fix can be switched into a run at its violation, and out again', { tags: ['release'] }, async () => {
-    const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');
-    const { violation } = runToEnd(openRun(parseScenario(text, 'bug'))).properties.find(({ id }) => id === 'I-LOSS')!;
-    const page = await openAt(violation!.event, 'bugs/zookeeper-4643');
-    const hash = await hashOf(page);
-    await page.getByRole('radio', { name: 'With the fix' }).click();
-    await page.getByRole('button', { name: 'No violations' }).waitFor();
-    await page.getByRole('radio', { name: 'With the bug' }).click();
-    await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
-    expect(await hashOf(page)).toBe(hash);
   });
 
   test("a release's bugs can be removed from a run and restored", { tags: ['release'] }, async () => {

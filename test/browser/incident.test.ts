@@ -50,19 +50,23 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Deposed leader').first().waitFor();
   });
 
-  test('a log dropped on the home page opens its report, and unknown warnings are listed', async () => {
-    const page = await bench.blank();
-    await page.goto(bench.address);
-    await page.getByRole('heading').first().waitFor();
-    await drop(page, 'zookeeper.log', logLine(0, 1, 'WARN', 'The <b>widget</b> failed'));
-    await page.getByRole('heading', { name: 'No root cause found' }).waitFor();
-    await page.getByText("1 of 1 warnings and errors wasn't recognized").waitFor();
-    await page.getByText('The <b>widget</b> failed').first().waitFor();
-    await drop(page, 's2.txt', sample('faults/heap-is-full.txt'), 'utf16le');
-    await page.getByRole('heading', { name: "s2's Java heap is full" }).waitFor();
-  });
+  test(
+    'a log dropped on the home page opens its report, and unknown warnings are listed',
+    { tags: ['release'] },
+    async () => {
+      const page = await bench.blank();
+      await page.goto(bench.address);
+      await page.getByRole('heading').first().waitFor();
+      await drop(page, 'zookeeper.log', logLine(0, 1, 'WARN', 'The <b>widget</b> failed'));
+      await page.getByRole('heading', { name: 'No root cause found' }).waitFor();
+      await page.getByText("1 of 1 warnings and errors wasn't recognized").waitFor();
+      await page.getByText('The <b>widget</b> failed').first().waitFor();
+      await drop(page, 's2.txt', sample('faults/heap-is-full.txt'), 'utf16le');
+      await page.getByRole('heading', { name: "s2's Java heap is full" }).waitFor();
+    },
+  );
 
-  test('choosing an incident shows its evidence', async () => {
+  test('choosing an incident shows its evidence', { tags: ['release'] }, async () => {
     const page = await open('#incident');
     await page.getByRole('button', { name: 'Try an example' }).waitFor();
     await drop(page, 'zookeeper.log', sixIncidents());

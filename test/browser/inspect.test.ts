@@ -27,23 +27,27 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
   });
 
-  test('the console completes a path, pauses at the reply, recalls the command, and reports errors', async () => {
-    const page = await openAt(900);
-    await showConsole(page);
-    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
-    await prompt.fill('set /gre');
-    await page.getByRole('group', { name: 'Completions' }).getByRole('button', { name: '/greeting' }).waitFor();
-    await prompt.press('Tab');
-    await prompt.pressSequentially(' hi');
-    await prompt.press('Enter');
-    await page.locator('.is-asked:has-text("alice> set /greeting hi") + .is-answered').waitFor();
-    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-    await prompt.press('ArrowUp');
-    await expect.poll(() => prompt.inputValue()).toBe('set /greeting hi');
-    await prompt.fill('get greeting');
-    await prompt.press('Enter');
-    await page.getByText(/isn't a valid zkCli command/).waitFor();
-    await saveScreenshot(page, 'inspect-console');
-    expect(await accessibilityViolations(page, '.zk-console')).toEqual([]);
-  });
+  test(
+    'the console completes a path, pauses at the reply, recalls the command, and reports errors',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(900);
+      await showConsole(page);
+      const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+      await prompt.fill('set /gre');
+      await page.getByRole('group', { name: 'Completions' }).getByRole('button', { name: '/greeting' }).waitFor();
+      await prompt.press('Tab');
+      await prompt.pressSequentially(' hi');
+      await prompt.press('Enter');
+      await page.locator('.is-asked:has-text("alice> set /greeting hi") + .is-answered').waitFor();
+      await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+      await prompt.press('ArrowUp');
+      await expect.poll(() => prompt.inputValue()).toBe('set /greeting hi');
+      await prompt.fill('get greeting');
+      await prompt.press('Enter');
+      await page.getByText(/isn't a valid zkCli command/).waitFor();
+      await saveScreenshot(page, 'inspect-console');
+      expect(await accessibilityViolations(page, '.zk-console')).toEqual([]);
+    },
+  );
 });

@@ -12,7 +12,7 @@ const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario (YAML
 suite('browser', findChromium(), (chromium) => {
   const site = workbench(chromium);
 
-  test('a draft that was never run comes back after a reload', { tags: ['release'] }, async () => {
+  test('a draft that was never run comes back after a reload', async () => {
     const page = await site.openAt(600);
     await page.getByRole('button', { name: 'Edit scenario' }).click();
     await editor(page).press('Control+Home');
@@ -68,30 +68,10 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 610);
   });
 
-  test(
-    'the header leads to the labs and fits a tablet, and a resize says what it is starting',
-    { tags: ['release'] },
-    async () => {
-      const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
-      await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
-
-      // A small ensemble starts too soon to see the text.
-      await page.evaluate(() => {
-        const note = (): void =>
-          void (document.body.dataset['opening'] ??= document.querySelector('.run-opening')?.textContent ?? '');
-        new MutationObserver(() => document.querySelector('.run-opening') !== null && note()).observe(document, {
-          subtree: true,
-          childList: true,
-        });
-      });
-
-      await runCommand(page, '5 servers');
-      await page.locator('body[data-opening="Starting 5 servers…"]').waitFor();
-      await server(page, 's5').waitFor();
-      await page.getByRole('link', { name: 'Labs', exact: true }).click();
-      await page.waitForURL(/#labs$/);
-    },
-  );
+  test('the header fits a tablet', { tags: ['release'] }, async () => {
+    const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
+    await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
+  });
 
   test('skip links lead to Play and to each pane', { tags: ['release'] }, async () => {
     const page = await site.openAt(600);

@@ -117,7 +117,7 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('Tab reaches the header, the run bar, every pane, and the dividers', async () => {
+  test('Tab reaches the header, the run bar, every pane, and the dividers', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     await server(page, 's1').waitFor();
     const names: string[] = [];

@@ -10,46 +10,50 @@ import { glimpse, region, workbench } from './workbench.ts';
 suite('browser', findChromium(), (chromium) => {
   const { open } = workbench(chromium);
 
-  test("lab 3's report shows one call with its arguments, and folds the other tests", { tags: ['release'] }, async () => {
-    const page = await open('#labs=sync', { viewport: { width: 1366, height: 650 } });
-    const results = region(page, 'Results');
-    const program = page.getByRole('textbox', { name: 'Your program' });
-    const grade = async (source: string): Promise<void> => {
-      await program.press('ControlOrMeta+a');
-      await page.keyboard.insertText(source);
-      await program.press('ControlOrMeta+Enter');
-    };
+  test(
+    "lab 3's report shows one call with its arguments, and folds the other tests",
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#labs=sync', { viewport: { width: 1366, height: 650 } });
+      const results = region(page, 'Results');
+      const program = page.getByRole('textbox', { name: 'Your program' });
+      const grade = async (source: string): Promise<void> => {
+        await program.press('ControlOrMeta+a');
+        await page.keyboard.insertText(source);
+        await program.press('ControlOrMeta+Enter');
+      };
 
-    await Promise.all([
-      glimpse(page, '.first-mistake', 'Still grading'),
-      page.getByRole('button', { name: 'Grade' }).click(),
-    ]);
+      await Promise.all([
+        glimpse(page, '.first-mistake', 'Still grading'),
+        page.getByRole('button', { name: 'Grade' }).click(),
+      ]);
 
-    const run = (await results.getByRole('button', { name: 'Open the failing run' }).boundingBox())!;
-    expect(run.y + run.height).toBeLessThan(650);
-    const picture = (await results.getByRole('figure').boundingBox())!;
-    expect(picture.y + picture.height).toBeLessThan(650);
-    await results.locator('.scene').waitFor();
-    expect((await program.locator('.cm-line', { hasText: 'function planSync' }).boundingBox())!.y).toBeLessThan(600);
-    await results.getByText('0 of 100 points').waitFor();
-    expect(await results.getByRole('figure').boundingBox()).toEqual(picture);
-    expect(await results.innerText()).toMatch(
-      /needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/,
-    );
+      const run = (await results.getByRole('button', { name: 'Open the failing run' }).boundingBox())!;
+      expect(run.y + run.height).toBeLessThan(650);
+      const picture = (await results.getByRole('figure').boundingBox())!;
+      expect(picture.y + picture.height).toBeLessThan(650);
+      await results.locator('.scene').waitFor();
+      expect((await program.locator('.cm-line', { hasText: 'function planSync' }).boundingBox())!.y).toBeLessThan(600);
+      await results.getByText('0 of 100 points').waitFor();
+      expect(await results.getByRole('figure').boundingBox()).toEqual(picture);
+      expect(await results.innerText()).toMatch(
+        /needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/,
+      );
 
-    expect(await results.innerText()).not.toMatch(/digest|public-3/);
+      expect(await results.innerText()).not.toMatch(/digest|public-3/);
 
-    await results.getByText('All tests: 1 of 6 passed').click();
-    await results.getByText('✓ 0/8').waitFor();
-    expect(await accessibilityViolations(page)).toEqual([]);
+      await results.getByText('All tests: 1 of 6 passed').click();
+      await results.getByText('✓ 0/8').waitFor();
+      expect(await accessibilityViolations(page)).toEqual([]);
 
-    await grade(solutionOf('sync', [['committedLog.at(-1)?.zxid', 'committedLog.at(-1).zxid']]));
-    await results.locator('.first-mistake').getByText('committedLog: []').waitFor();
-    await results
-      .locator('.first-mistake')
-      .getByRole('button', { name: /^sync\.ts:34/ })
-      .waitFor();
-  });
+      await grade(solutionOf('sync', [['committedLog.at(-1)?.zxid', 'committedLog.at(-1).zxid']]));
+      await results.locator('.first-mistake').getByText('committedLog: []').waitFor();
+      await results
+        .locator('.first-mistake')
+        .getByRole('button', { name: /^sync\.ts:34/ })
+        .waitFor();
+    },
+  );
 
   test(
     'the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench',
@@ -151,7 +155,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('textbox', { name: 'Your program' }).getByText('create /apple').waitFor();
   });
 
-  test('a wrapped line continues to the right of its start', async () => {
+  test('a wrapped line continues to the right of its start', { tags: ['release'] }, async () => {
     const page = await open('#labs=happen');
     await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
     await page.keyboard.insertText(`      # ${'long '.repeat(30)}`);

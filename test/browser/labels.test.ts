@@ -58,6 +58,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test.for(everyNth(STEP_COUNTS, 2, 1))(
     'no step of %s has covered text or a message off its link',
+    { tags: ['release'] },
     async ([name, steps]) => {
       const page = await openAt(5, name, LAPTOP);
       await server(page, 's1').waitFor();
@@ -110,7 +111,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: /^Release: Held NEWLEADER/ }).waitFor();
   });
 
-  test('the clock says that it’s computing while the simulation doesn’t answer', async () => {
+  test('the clock says that it’s computing while the simulation doesn’t answer', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/live-ensemble', { viewport: LAPTOP.viewport });
     const clock = page.locator('.timeline-clock');
     await clock.getByText('Real time').waitFor();

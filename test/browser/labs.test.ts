@@ -87,30 +87,34 @@ suite('browser', findChromium(), (chromium) => {
     expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
   });
 
-  test('lab 7: the narration and the trace show that the starter code never replies', async () => {
-    const page = await open('#labs=log');
-    await page.getByRole('button', { name: 'All steps' }).click();
-    await page.getByRole('menuitem', { name: 'Step 1' }).click();
-    await page.getByRole('button', { name: 'Grade' }).click();
-    const verdict = page.getByRole('region', { name: 'Results' });
-    await verdict.getByText('0 of 5 points', { exact: true }).waitFor();
-    await verdict.getByRole('button', { name: 'Select step 1' }).click();
-    await verdict.getByText(/never gets a reply/).waitFor();
-    const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
-    expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);
-    await saveScreenshot(page, 'labs-log');
-    await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
-    await region(page, 'Story')
-      .getByText(/no reply/)
-      .first()
-      .waitFor();
+  test(
+    'lab 7: the narration and the trace show that the starter code never replies',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#labs=log');
+      await page.getByRole('button', { name: 'All steps' }).click();
+      await page.getByRole('menuitem', { name: 'Step 1' }).click();
+      await page.getByRole('button', { name: 'Grade' }).click();
+      const verdict = page.getByRole('region', { name: 'Results' });
+      await verdict.getByText('0 of 5 points', { exact: true }).waitFor();
+      await verdict.getByRole('button', { name: 'Select step 1' }).click();
+      await verdict.getByText(/never gets a reply/).waitFor();
+      const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
+      expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);
+      await saveScreenshot(page, 'labs-log');
+      await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
+      await region(page, 'Story')
+        .getByText(/no reply/)
+        .first()
+        .waitFor();
 
-    await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
-    await page.getByRole('button', { name: 'Take over from here' }).click();
-    await page.getByText(/you choose the faults/).waitFor();
-    await page.goBack();
-    await verdict.getByText('0 of 5 points').waitFor();
-  });
+      await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
+      await page.getByRole('button', { name: 'Take over from here' }).click();
+      await page.getByText(/you choose the faults/).waitFor();
+      await page.goBack();
+      await verdict.getByText('0 of 5 points').waitFor();
+    },
+  );
 
   test("lab 7 draws the requests behind a reply that isn't linearizable", { tags: ['release'] }, async () => {
     const page = await open('#labs=log', { viewport: { width: 1366, height: 650 } });
@@ -200,24 +204,28 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test("lab 5: the last prints stand with the failure, and a Stat's fields complete", { tags: ['release'] }, async () => {
-    const page = await open('#labs=repair');
-    const program = page.getByRole('textbox', { name: 'Your program' });
-    await program.press('ControlOrMeta+a');
-    await page.keyboard.insertText(
-      STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"),
-    );
+  test(
+    "lab 5: the last prints stand with the failure, and a Stat's fields complete",
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#labs=repair');
+      const program = page.getByRole('textbox', { name: 'Your program' });
+      await program.press('ControlOrMeta+a');
+      await page.keyboard.insertText(
+        STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"),
+      );
 
-    await program.press('ControlOrMeta+Enter');
-    await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
-    await saveScreenshot(page, 'labs-prints');
+      await program.press('ControlOrMeta+Enter');
+      await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
+      await saveScreenshot(page, 'labs-prints');
 
-    await program.press('ControlOrMeta+End');
-    await page.keyboard.insertText('stat.');
-    await program.press('Control+Space');
-    await page.getByRole('option', { name: 'numChildren' }).waitFor();
-    expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
-  });
+      await program.press('ControlOrMeta+End');
+      await page.keyboard.insertText('stat.');
+      await program.press('Control+Space');
+      await page.getByRole('option', { name: 'numChildren' }).waitFor();
+      expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
+    },
+  );
 
   test(
     "an instructor's lab opens from data in the page, and shows what the failing call printed",
@@ -262,7 +270,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('lab 6: a bug runs, and an invalid script is reported', async () => {
+  test('lab 6: a bug runs, and an invalid script is reported', { tags: ['release'] }, async () => {
     const page = await open('#labs=find');
     await run(page, 'bug-2');
     await returnFromRun(page);

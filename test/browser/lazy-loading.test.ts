@@ -22,48 +22,60 @@ suite('browser', findChromium(), (chromium) => {
     return { page, release };
   }
 
-  test('a link that is still loading is dropped when the user chooses another scenario', async () => {
-    const { page, release } = await openWithout('**/open-link-*.js', '#s=failures/leader-crash&seed=1&e=300');
-    await page.locator('.page').waitFor();
-    await chooseScenario(page, 'first steps');
-    const name = titled(page, 'First steps');
-    await name.waitFor();
-    const arrived = page.waitForResponse('**/open-link-*.js');
-    release();
-    await arrived;
-    await page.waitForTimeout(1000);
-    expect(await name.count()).toBe(1);
-  });
+  test(
+    'a link that is still loading is dropped when the user chooses another scenario',
+    { tags: ['release'] },
+    async () => {
+      const { page, release } = await openWithout('**/open-link-*.js', '#s=failures/leader-crash&seed=1&e=300');
+      await page.locator('.page').waitFor();
+      await chooseScenario(page, 'first steps');
+      const name = titled(page, 'First steps');
+      await name.waitFor();
+      const arrived = page.waitForResponse('**/open-link-*.js');
+      release();
+      await arrived;
+      await page.waitForTimeout(1000);
+      expect(await name.count()).toBe(1);
+    },
+  );
 
-  test('a link that is waiting for the library is dropped when the user starts an application', async () => {
-    const { page, release } = await openWithout('**/scenario-files-*.js', '#s=failures/leader-crash&seed=1&e=300');
-    await page.locator('.run-title').click();
-    await page.getByRole('menuitem', { name: /New application/ }).click();
-    await titled(page, 'My application').waitFor();
-    release();
-    await page.locator('.cm-line', { hasText: 'Two clerks' }).waitFor();
-    await page.waitForTimeout(1000);
-    expect(await titled(page, 'My application').count()).toBe(1);
-  });
+  test(
+    'a link that is waiting for the library is dropped when the user starts an application',
+    { tags: ['release'] },
+    async () => {
+      const { page, release } = await openWithout('**/scenario-files-*.js', '#s=failures/leader-crash&seed=1&e=300');
+      await page.locator('.run-title').click();
+      await page.getByRole('menuitem', { name: /New application/ }).click();
+      await titled(page, 'My application').waitFor();
+      release();
+      await page.locator('.cm-line', { hasText: 'Two clerks' }).waitFor();
+      await page.waitForTimeout(1000);
+      expect(await titled(page, 'My application').count()).toBe(1);
+    },
+  );
 
   test.for([
     ['another panel', 'Story'],
     ['the open panel', 'Inspect'],
-  ] as const)('%s stays selected if the user selected it while a scenario was loading', async ([, before]) => {
-    // The page writes the old address with the first file. The worker needs the second one to open any scenario except
-    // the default one.
-    const { page, release } = await openWithout('**/{fragment,recording-file}-*.js', DEFAULT_ADDRESS);
-    await page.locator('.page[data-phase=ready]').waitFor();
-    await openPanel(page, before);
-    await chooseScenario(page, 'leader crash');
-    await openPanel(page, 'Inspect');
-    release();
-    await titled(page, 'Leader crash').waitFor();
-    await page.waitForTimeout(300);
-    expect(await page.getByRole('tab', { name: 'Inspect' }).getAttribute('aria-selected')).toBe('true');
-  });
+  ] as const)(
+    '%s stays selected if the user selected it while a scenario was loading',
+    { tags: ['release'] },
+    async ([, before]) => {
+      // The page writes the old address with the first file. The worker needs the second one to open any scenario except
+      // the default one.
+      const { page, release } = await openWithout('**/{fragment,recording-file}-*.js', DEFAULT_ADDRESS);
+      await page.locator('.page[data-phase=ready]').waitFor();
+      await openPanel(page, before);
+      await chooseScenario(page, 'leader crash');
+      await openPanel(page, 'Inspect');
+      release();
+      await titled(page, 'Leader crash').waitFor();
+      await page.waitForTimeout(300);
+      expect(await page.getByRole('tab', { name: 'Inspect' }).getAttribute('aria-selected')).toBe('true');
+    },
+  );
 
-  test('a pane says that it is loading', async () => {
+  test('a pane says that it is loading', { tags: ['release'] }, async () => {
     const { page, release } = await openWithout('**/InspectPane-*.js', DEFAULT_ADDRESS);
     await openPanel(page, 'Inspect');
     await page.locator('[data-pane=inspect]').getByText('Loading…').waitFor();

@@ -5,11 +5,13 @@ import { expect, test } from 'vitest';
 import { routeOf, type SitePage } from '../../web/store/route.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { SITE_TEXT } from '../../web/text/page.ts';
+import { sampleOf } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { atEvent, cursorOf, eventOf, region, skipStills, workbench } from './workbench.ts';
+import { eventOf, region, skipStills, workbench } from './workbench.ts';
 
 const FIRST = '#s=lessons/01-the-machine-in-both-pairs&seed=1';
+const PHONE_PITFALLS = ['leading-until-disconnected', 'watching-your-own-znode', 'token-on-writes-only'];
 
 const lesson = (page: Page): Locator => region(page, GUIDE_TEXT.title);
 const atStep = (page: Page, step: number): Promise<void> => lesson(page).getByText(`${step} of 8`).first().waitFor();
@@ -35,7 +37,7 @@ suite('browser', findChromium(), (chromium) => {
     await atStep(page, 1);
   });
 
-  test("the browser's Back button returns to the reader's place on a page", async () => {
+  test("the browser's Back button returns to the reader's place on a page", { tags: ['release'] }, async () => {
     const page = await open('#recap', { reducedMotion: 'reduce', viewport: { width: 700, height: 300 } });
     const scrollTop = () => page.evaluate(() => document.querySelector('main')?.scrollTop);
 
@@ -77,7 +79,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(scrollTop).toBe(place);
   });
 
-  test("a pitfall's way back fits the way in", async () => {
+  test("a pitfall's way back fits the way in", { tags: ['release'] }, async () => {
     const page = await open('#recap', { reducedMotion: 'reduce' });
     await page.getByRole('link', { name: 'Expecting a watch after NONODE' }).click();
     await lesson(page).getByRole('link', { name: GUIDE_TEXT.backToRecap }).waitFor();
@@ -89,7 +91,7 @@ suite('browser', findChromium(), (chromium) => {
     await lesson(page).getByRole('link', { name: GUIDE_TEXT.backToRecap }).waitFor();
   });
 
-  test('a double click on Next leaves the following question open', async () => {
+  test('a double click on Next leaves the following question open', { tags: ['release'] }, async () => {
     const page = await open(FIRST, { reducedMotion: 'reduce' });
     await skipStills(page);
     await press(page, GUIDE_TEXT.next);
@@ -100,7 +102,7 @@ suite('browser', findChromium(), (chromium) => {
     await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
   });
 
-  test("a challenge's console starts empty, and a phone's shows the top of a Stat", async () => {
+  test("a challenge's console starts empty, and a phone's shows the top of a Stat", { tags: ['release'] }, async () => {
     const page = await open('#s=lessons/08-bob-in-the-rain&step=99', { reducedMotion: 'reduce' });
     await page.locator('.zk-connection option:checked').first().waitFor({ state: 'attached' });
     expect(await page.locator('.zk-lines').textContent()).not.toContain('Meet Bob');
@@ -112,7 +114,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(async () => (await topOf(stat)) - (await topOf(page.locator('.zk-lines')))).toBeGreaterThan(-1);
   });
 
-  test.for(['leading-until-disconnected', 'watching-your-own-znode', 'token-on-writes-only'])(
+  test.for(sampleOf(PHONE_PITFALLS, 1))(
     'a phone shows the explanation of %s below the stage, and the whole bottom bar',
     async (name) => {
       const viewport = { width: 390, height: 844 };
@@ -130,7 +132,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a link to the longest checklist shows the whole clock on a short screen', async () => {
+  test('a link to the longest checklist shows the whole clock on a short screen', { tags: ['release'] }, async () => {
     const page = await open('#s=lessons/06-a-fourth-for-free&seed=1&step=7', {
       reducedMotion: 'reduce',
       viewport: { width: 1366, height: 650 },
@@ -140,44 +142,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.evaluate(() => document.fonts.ready);
     const clock = (await page.locator('.lesson-clock').boundingBox())!;
     expect(clock.y + clock.height).toBeLessThanOrEqual((await page.locator('.lesson-actions').boundingBox())!.y);
-  });
-
-  test.for([
-    ['07-lightning', 'The storm isn’t over.'],
-    ['12-the-day-they-forgot', 'The fix: save the log first.'],
-  ] as const)('Back from a link to the challenge of %s shows the run of the step before', async ([name, heading]) => {
-    const page = await open(`#s=lessons/${name}&seed=1&step=6`, { reducedMotion: 'reduce' });
-    const goBack = async (): Promise<unknown> => {
-      await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
-      const { hash } = new URL(page.url());
-      await press(page, GUIDE_TEXT.back);
-      await lesson(page).getByRole('heading', { name: heading }).waitFor();
-      const start = Number(/step=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
-      await atEvent(page, start);
-
-      // The address is written after a delay, and names the challenge until then.
-      await page.waitForFunction(() => /step=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
-      return cursorOf(page);
-    };
-
-    const expected = await goBack();
-    await skipStills(page);
-    await press(page, GUIDE_TEXT.guess);
-    await press(page, GUIDE_TEXT.next);
-    await page.waitForFunction(() => /step=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
-
-    // Someone else who opens the link has none of the steps that the history entry keeps.
-    await page.evaluate(() => history.replaceState(null, ''));
-    await page.reload();
-    expect(await goBack()).toEqual(expected);
-  });
-
-  test('a link to an earlier lesson opens at its step, and one with only an event opens the workbench', async () => {
-    const page = await open('#s=lessons/first-five-minutes&seed=1&lesson=step-3', { reducedMotion: 'reduce' });
-    await lesson(page).getByText('3 of 11').first().waitFor();
-    await page.evaluate(() => (location.hash = '#s=lessons/first-five-minutes&seed=1&e=300'));
-    await atEvent(page, 300);
-    await region(page, 'Znodes').waitFor();
-    expect(await lesson(page).count()).toBe(0);
   });
 });

@@ -108,35 +108,39 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('Why? clears the faults that made no difference, and opens a replay in Compare', async () => {
-    const lines = [{ clock: { server: 's1', speed: '110%' } }, { kill: 's1' }, { kill: 's2' }];
-    const session = openAtFault();
-    for (const line of lines) {
-      click(session, [line]);
-      playTo(session, session.time + 1e6);
-    }
+  test(
+    'Why? clears the faults that made no difference, and opens a replay in Compare',
+    { tags: ['release'] },
+    async () => {
+      const lines = [{ clock: { server: 's1', speed: '110%' } }, { kill: 's1' }, { kill: 's2' }];
+      const session = openAtFault();
+      for (const line of lines) {
+        click(session, [line]);
+        playTo(session, session.time + 1e6);
+      }
 
-    playTo(session, 30e6);
-    const clicks = clicksOf(activeBranch(session));
-    const view = { event: eventCount(session), hash: null, marks: [], lesson: null, engine: VERSION };
-    const link = await writeFragment({
-      scenario: { text: scenarioText('basics/live-ensemble') },
-      choices: {},
-      clicks,
-      ...view,
-    });
+      playTo(session, 30e6);
+      const clicks = clicksOf(activeBranch(session));
+      const view = { event: eventCount(session), hash: null, marks: [], lesson: null, engine: VERSION };
+      const link = await writeFragment({
+        scenario: { text: scenarioText('basics/live-ensemble') },
+        choices: {},
+        clicks,
+        ...view,
+      });
 
-    const page = await open(link, { viewport: { width: 1366, height: 650 } });
-    await button(page, 'Why?').click();
-    await page.getByText('2 of the 3 faults were enough').waitFor();
-    await button(page, /^Also without “kill s2”/).click();
-    await page.getByRole('heading', { name: 'These runs differ in several actions' }).waitFor();
-    await page
-      .locator('.compare')
-      .getByText(/^s1 was killed\.$/)
-      .first()
-      .waitFor();
-  });
+      const page = await open(link, { viewport: { width: 1366, height: 650 } });
+      await button(page, 'Why?').click();
+      await page.getByText('2 of the 3 faults were enough').waitFor();
+      await button(page, /^Also without “kill s2”/).click();
+      await page.getByRole('heading', { name: 'These runs differ in several actions' }).waitFor();
+      await page
+        .locator('.compare')
+        .getByText(/^s1 was killed\.$/)
+        .first()
+        .waitFor();
+    },
+  );
 
   test("on a laptop, the card's buttons are in sight, and carry the run onward", { tags: ['release'] }, async () => {
     const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
@@ -234,7 +238,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('the first lock waits until its parent znode exists', async () => {
+  test('the first lock waits until its parent znode exists', { tags: ['release'] }, async () => {
     const page = await open(LIVE, WIDE);
     await button(page, 'Pause').click();
     await button(page, /^Traffic/).click();
@@ -308,25 +312,29 @@ suite('browser', findChromium(), (chromium) => {
     expect(framesPerRequest).toBeLessThan(3);
   });
 
-  test('without animation frames, as in a hidden tab, the page sends its worker nothing', async () => {
-    const page = await open(LIVE);
-    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(3);
-    await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
-    const messagesInASecond = (): Promise<number> =>
-      page.evaluate(async () => {
-        const original = Object.getOwnPropertyDescriptor(Worker.prototype, 'postMessage')!;
-        let count = 0;
-        Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]): void {
-          count += 1;
-          Reflect.apply(original.value as () => void, this, args);
-        };
+  test(
+    'without animation frames, as in a hidden tab, the page sends its worker nothing',
+    { tags: ['release'] },
+    async () => {
+      const page = await open(LIVE);
+      await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(3);
+      await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
+      const messagesInASecond = (): Promise<number> =>
+        page.evaluate(async () => {
+          const original = Object.getOwnPropertyDescriptor(Worker.prototype, 'postMessage')!;
+          let count = 0;
+          Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]): void {
+            count += 1;
+            Reflect.apply(original.value as () => void, this, args);
+          };
 
-        await new Promise((resolve) => setTimeout(resolve, 1000));
-        Object.defineProperty(Worker.prototype, 'postMessage', original);
-        return count;
-      });
+          await new Promise((resolve) => setTimeout(resolve, 1000));
+          Object.defineProperty(Worker.prototype, 'postMessage', original);
+          return count;
+        });
 
-    await expect.poll(messagesInASecond).toBe(0);
-    await button(page, 'Pause').waitFor();
-  });
+      await expect.poll(messagesInASecond).toBe(0);
+      await button(page, 'Pause').waitFor();
+    },
+  );
 });
