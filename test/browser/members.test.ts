@@ -106,21 +106,25 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('when reconfig is disabled, adding and removing a server still work at the first click', async () => {
-    const page = await open('#s=basics/live-ensemble');
-    await node(page, /^s3 Leader/).waitFor();
-    await page.getByRole('button', { name: '3 servers' }).click();
-    await page.getByRole('button', { name: 'Add a server live' }).click();
-    await page.locator('.notice', { hasText: 'reconfigEnabled' }).waitFor();
-    expect(await page.getByRole('button', { name: 'Add a server live' }).count()).toBe(0);
-    const [violations] = await Promise.all([
-      accessibilityViolations(page, '.notices'),
-      glimpse(page, '.story-list', 'so a quorum is 3 of 4'),
-    ]);
+  test(
+    'when reconfig is disabled, adding and removing a server still work at the first click',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#s=basics/live-ensemble');
+      await node(page, /^s3 Leader/).waitFor();
+      await page.getByRole('button', { name: '3 servers' }).click();
+      await page.getByRole('button', { name: 'Add a server live' }).click();
+      await page.locator('.notice', { hasText: 'reconfigEnabled' }).waitFor();
+      expect(await page.getByRole('button', { name: 'Add a server live' }).count()).toBe(0);
+      const [violations] = await Promise.all([
+        accessibilityViolations(page, '.notices'),
+        glimpse(page, '.story-list', 'so a quorum is 3 of 4'),
+      ]);
 
-    expect(violations).toEqual([]);
-    await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
-    await chooseAction(page, 's1', /^Membership/, /^Remove/);
-    await node(page, /^s1 .*not a member/).waitFor();
-  });
+      expect(violations).toEqual([]);
+      await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
+      await chooseAction(page, 's1', /^Membership/, /^Remove/);
+      await node(page, /^s1 .*not a member/).waitFor();
+    },
+  );
 });

@@ -64,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await download(page, 'Save')).toEqual({ name: 'сбой-лидера.yaml', text: 'name: Сбой лидера\nseed: 42\n' });
   });
 
-  test("a popover whose code can't be downloaded leaves the run usable", async () => {
+  test("a popover whose code can't be downloaded leaves the run usable", { tags: ['release'] }, async () => {
     const page = await bench.openWindow('#s=basics/live-group&seed=1&e=900');
     await server(page, 's3').waitFor();
     bench.expectError(/Failed to (fetch|load)|Unable to preload/);

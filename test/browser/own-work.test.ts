@@ -147,7 +147,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('neither a link nor a second tab overwrites an entry', { tags: ['release'] }, async () => {
+  test('neither a link nor a second tab overwrites an entry', async () => {
     const context = await site.browser.newContext(LAPTOP);
     const one = await newTab(context, STEPS);
     await rewrite(one, 'name: One\n');
@@ -262,37 +262,33 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => localStorage.length)).toBe(3);
   });
 
-  test(
-    'full storage is reported and evicts nothing, and the edit is stored once there is room',
-    { tags: ['release'] },
-    async () => {
-      const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
-      await page.evaluate(() => {
-        for (let size = 2 ** 22; size >= 1; size /= 2) {
-          try {
-            localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
-          } catch {
-            // The next one is smaller.
-          }
+  test('full storage is reported and evicts nothing, and the edit is stored once there is room', async () => {
+    const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
+    await page.evaluate(() => {
+      for (let size = 2 ** 22; size >= 1; size /= 2) {
+        try {
+          localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
+        } catch {
+          // The next one is smaller.
         }
-      });
+      }
+    });
 
-      await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
-      await page.getByText('storage is full').waitFor();
-      await saveScreenshot(page, 'own-work-full');
-      const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
-      await page.reload();
-      expect(await prompt).toBe('beforeunload');
-      await line(page, 'name: Squeezed').waitFor();
-      await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
-      await prepend(page, editor, '# again');
-      await page.getByText('storage is full').waitFor({ state: 'detached' });
-      expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([
-        ['# again'],
-        'dark',
-      ]);
-    },
-  );
+    await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
+    await page.getByText('storage is full').waitFor();
+    await saveScreenshot(page, 'own-work-full');
+    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+    await page.reload();
+    expect(await prompt).toBe('beforeunload');
+    await line(page, 'name: Squeezed').waitFor();
+    await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
+    await prepend(page, editor, '# again');
+    await page.getByText('storage is full').waitFor({ state: 'detached' });
+    expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([
+      ['# again'],
+      'dark',
+    ]);
+  });
 
   test('blocked storage and a text above 1 MB are reported', { tags: ['release'] }, async () => {
     const page = await newTab(await site.browser.newContext(LAPTOP), STEPS);

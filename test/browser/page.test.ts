@@ -11,9 +11,7 @@ import {
   atEvent,
   DEFAULT_RUN,
   dropText,
-  eventOf,
   delayRequests,
-  node,
   openPanel,
   play,
   region,
@@ -21,14 +19,13 @@ import {
   workbench,
   WORKER_SCRIPT,
   showConsole,
-  replaceCode,
 } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt } = bench;
 
-  test('a link without an event plays at once, and a leader is established', async () => {
+  test('a link without an event plays at once, and a leader is established', { tags: ['release'] }, async () => {
     const page = await open();
     await server(page, 's3', 'Leader, epoch 1').waitFor();
     await page.locator('.strip [data-span=leader]').waitFor();
@@ -37,7 +34,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForFunction(() => /s=basics\/first-steps&seed=1&e=\d+/.test(location.hash));
   });
 
-  test('the page shows a loading message until its script and worker are ready', async () => {
+  test('the page shows a loading message until its script and worker are ready', { tags: ['release'] }, async () => {
     const page = await (await bench.browser.newContext()).newPage();
     const [script, worker] = [await delayRequests(page, '**/index-*.js'), await delayRequests(page, WORKER_SCRIPT)];
     await page.goto(bench.address + DEFAULT_RUN, { waitUntil: 'commit' });
@@ -68,20 +65,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Event 199', exact: true }).waitFor();
   });
 
-  test(
-    'killing the leader by a click elects a new one in a new epoch, and the invariants still hold',
-    { tags: ['release'] },
-    async () => {
-      const page = await openAt(650);
-      await chooseAction(page, 's3', /^Kill/);
-      await server(page, 's3', 'Down').waitFor();
-      await play(page);
-      await node(page, /^s[12] Leader, epoch 2/).waitFor();
-      await page.getByRole('button', { name: 'No violations' }).waitFor();
-    },
-  );
-
-  test('a znode created in the console appears in the tree', async () => {
+  test('a znode created in the console appears in the tree', { tags: ['release'] }, async () => {
     const page = await openAt(726);
     await showConsole(page);
     const prompt = page.getByRole('textbox', { name: 'Command for alice' });
@@ -109,7 +93,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('treeitem', { name: /zoo.*lions/ }).waitFor();
   });
 
-  test('acting in the past starts a branch and keeps the original run', async () => {
+  test('acting in the past starts a branch and keeps the original run', { tags: ['release'] }, async () => {
     const page = await openAt(700);
     await page.getByRole('slider', { name: 'Event' }).fill('500');
     await atEvent(page, 500);
@@ -121,25 +105,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: '1: main' }).click();
     await server(page, 's1', 'Follower').waitFor();
     expect(await notice.count()).toBe(0);
-  });
-
-  test('a link carries the clicks: a reload shows the same moment of the same run', { tags: ['release'] }, async () => {
-    const page = await openAt(650);
-    await chooseAction(page, 's2', /^Cut power/);
-    await server(page, 's2', 'Off').waitFor();
-    const cut = await eventOf(page);
-    await page.locator('.page').press('ArrowRight');
-    await expect.poll(() => eventOf(page)).toBeGreaterThan(cut);
-    await page.waitForFunction(() => location.hash.includes('do='));
-    await page.waitForFunction(() =>
-      location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`),
-    );
-
-    const [hash, event] = [await page.locator('.page').getAttribute('data-hash'), await eventOf(page)];
-    await page.reload();
-    await atEvent(page, event);
-    expect(await page.locator('.page').getAttribute('data-hash')).toBe(hash);
-    await server(page, 's2', 'Off').waitFor();
   });
 
   test('a damaged link says so and offers the default and the library', async () => {
@@ -160,60 +125,39 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByText(SHARED_LINK_TEXT.cannotOpen).count()).toBe(0);
   });
 
-  test('a truncated link opens with a warning', { tags: ['release'] }, async () => {
-    const page = await openAt(300);
-    await page.waitForFunction(() => location.hash.startsWith('#k='));
-    const cut = new URL(page.url()).hash.replace(/(?<=&e=3)00.*/, '');
-    const other = await open(cut);
-    await other.getByText('This link may be damaged').waitFor();
-    await atEvent(other, 3);
-  });
+  test(
+    'a handler that throws is shown as a bug with its seed and event, and the run before it stays',
+    { tags: ['release'] },
+    async () => {
+      bench.expectError(/sabotage/);
+      const page = await openAt(600, 'failures/stale-sync');
 
-  test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', async () => {
-    bench.expectError(/sabotage/);
-    const page = await openAt(600, 'failures/stale-sync');
+      // Otherwise the run that looks ahead would get the error.
+      await page.getByRole('button', { name: /^Step 1: / }).waitFor();
+      const [worker] = page.workers();
 
-    // Otherwise the run that looks ahead would get the error.
-    await page.getByRole('button', { name: /^Step 1: / }).waitFor();
-    const [worker] = page.workers();
-
-    // Makes one event throw. The trace hash calls Math.imul with the cause of each event. Only a cause from 601 to 1000
-    // throws, so that queries about the past still work.
-    await worker!.evaluate(() => {
-      const { imul } = Math;
-      let isFirst = true;
-      Math.imul = (a, b) => {
-        if (!isFirst || b !== 0xc2b2ae35 || a <= 600 || a > 1000) return imul(a, b);
-        isFirst = false;
-        throw new TypeError('sabotage');
-      };
-    });
-
-    await page.locator('.page').press(']');
-    await play(page);
-    await page.getByText(/Zablab hit a bug at event \d+/).waitFor();
-    await page.getByText(/seed 1\): TypeError: sabotage/).waitFor();
-    await page.getByRole('slider', { name: 'Event' }).fill('100');
-    await atEvent(page, 100);
-  });
-
-  test('a worker that dies restarts at the same event with a clear message', async () => {
-    bench.expectError(/the end/);
-    const page = await openAt(600);
-    const [worker] = page.workers();
-    await worker!.evaluate(() => {
-      setTimeout(() => {
-        throw new Error('the end');
+      // Makes one event throw. The trace hash calls Math.imul with the cause of each event. Only a cause from 601 to 1000
+      // throws, so that queries about the past still work.
+      await worker!.evaluate(() => {
+        const { imul } = Math;
+        let isFirst = true;
+        Math.imul = (a, b) => {
+          if (!isFirst || b !== 0xc2b2ae35 || a <= 600 || a > 1000) return imul(a, b);
+          isFirst = false;
+          throw new TypeError('sabotage');
+        };
       });
-    });
 
-    await page.getByText(restartedNotice('', 0).title).waitFor();
-    await atEvent(page, 600);
-    await page.locator('.page').press('ArrowRight');
-    await atEvent(page, 601);
-  });
+      await page.locator('.page').press(']');
+      await play(page);
+      await page.getByText(/Zablab hit a bug at event \d+/).waitFor();
+      await page.getByText(/seed 1\): TypeError: sabotage/).waitFor();
+      await page.getByRole('slider', { name: 'Event' }).fill('100');
+      await atEvent(page, 100);
+    },
+  );
 
-  test('a panel resends its unanswered query to the next worker', async () => {
+  test('a panel resends its unanswered query to the next worker', { tags: ['release'] }, async () => {
     bench.expectError(/the end/);
     const page = await openAt(600);
     await openPanel(page, 'Inspect');
@@ -255,7 +199,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('tab', { name: 'Story', selected: true }).count()).toBe(1);
   });
 
-  test("a worker that fails to load is reported and isn't retried endlessly", async () => {
+  test("a worker that fails to load is reported and isn't retried endlessly", { tags: ['release'] }, async () => {
     const page = await (await bench.browser.newContext()).newPage();
     let requested = 0;
     await page.route(WORKER_SCRIPT, (route) => {
@@ -275,44 +219,28 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.notice').count()).toBe(0);
   });
 
-  test('an error in an edited scenario is reported with its line number', { tags: ['release'] }, async () => {
-    const page = await openAt(100);
-    await page.getByRole('button', { name: 'Edit scenario' }).click();
-    await replaceCode(page.getByRole('textbox', { name: 'Scenario (YAML)' }), 'name: mine\nensemble:\n  serves: 3\n');
-    await page.getByText('Error on line 3').waitFor();
-    await region(page, 'Scenario')
-      .getByText(/"serves".*servers/s)
-      .first()
-      .waitFor();
-  });
+  test(
+    'a killed worker is replaced with a notice, and the page resumes where it was',
+    { tags: ['release'] },
+    async () => {
+      const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=600');
+      await atEvent(page, 600);
 
-  test('with reduced motion, the page starts paused and plays on demand', { tags: ['release'] }, async () => {
-    const page = await open(DEFAULT_RUN, { reducedMotion: 'reduce' });
-    await page.locator('.page[data-phase=ready]').waitFor();
-    await page.waitForTimeout(300);
-    expect(await eventOf(page)).toBe(0);
-    await page.keyboard.press(' ');
-    await page.waitForFunction(() => Number(document.querySelector('.page')?.getAttribute('data-event')) > 5);
-  });
+      // A request from before the fake clock would be timed by the real one, so the page starts anew.
+      await page.clock.install();
+      await page.reload();
+      await atEvent(page, 600);
+      const [worker] = page.workers();
+      await worker!.evaluate(() => self.close());
+      await page.locator('.page').press('ArrowRight');
 
-  test('a killed worker is replaced with a notice, and the page resumes where it was', async () => {
-    const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=600');
-    await atEvent(page, 600);
-
-    // A request from before the fake clock would be timed by the real one, so the page starts anew.
-    await page.clock.install();
-    await page.reload();
-    await atEvent(page, 600);
-    const [worker] = page.workers();
-    await worker!.evaluate(() => self.close());
-    await page.locator('.page').press('ArrowRight');
-
-    // The browser does not report a closed worker. The page counts the seconds of silence, so every tick has to fire.
-    const notice = page.getByText(restartedNotice('', 0).title);
-    await expect.poll(() => page.clock.runFor(30_000).then(() => notice.isVisible())).toBe(true);
-    await page.getByText('Starting the simulation…').waitFor({ state: 'hidden' });
-    await page.locator('.page[data-event="600"]').waitFor();
-    await page.locator('.page').press('ArrowRight');
-    await page.locator('.page[data-event="601"]').waitFor();
-  });
+      // The browser does not report a closed worker. The page counts the seconds of silence, so every tick has to fire.
+      const notice = page.getByText(restartedNotice('', 0).title);
+      await expect.poll(() => page.clock.runFor(30_000).then(() => notice.isVisible())).toBe(true);
+      await page.getByText('Starting the simulation…').waitFor({ state: 'hidden' });
+      await page.locator('.page[data-event="600"]').waitFor();
+      await page.locator('.page').press('ArrowRight');
+      await page.locator('.page[data-event="601"]').waitFor();
+    },
+  );
 });

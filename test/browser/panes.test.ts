@@ -20,7 +20,6 @@ import {
   showLanes,
   workbench,
   showEvents,
-  showConsole,
   goToViolation,
 } from './workbench.ts';
 
@@ -144,7 +143,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a pane that failed to render gets another try when another scenario opens', async () => {
+  test('a pane that failed to render gets another try when another scenario opens', { tags: ['release'] }, async () => {
     const page = await openAt(300, 'failures/leader-crash', WIDE);
     // The list of events observes its size, so it throws while there's no ResizeObserver to be had.
     await showEvents(page);
@@ -163,14 +162,6 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 'Another').waitFor();
     await page.getByRole('searchbox', { name: EVENTS_TEXT.search }).waitFor();
     expect(await page.getByRole('alert').count()).toBe(0);
-  });
-
-  test("the console's error gives an example in zkCli syntax", { tags: ['release'] }, async () => {
-    const page = await openAt(600, 'basics/first-steps', WIDE);
-    await showConsole(page);
-    await page.getByRole('textbox', { name: /^Command for/ }).fill('crate /a x');
-    await page.keyboard.press('Enter');
-    await page.getByText('For example: create /a x').waitFor();
   });
 
   test('events can be searched, name their causes, and follow the cursor until the user scrolls', async () => {

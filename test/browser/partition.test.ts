@@ -100,41 +100,45 @@ function listTextFlaws(page: Page): Promise<string[]> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('five servers are split, elect a leader, and heal, all without opening a tab', { tags: ['release'] }, async () => {
-    const page = await open('#s=basics/live-ensemble', LAPTOP);
-    await server(page, 's3').waitFor();
-    await runCommand(page, '5 servers');
-    await page.getByRole('button', { name: 'Split the network' }).click();
-    await page.locator('.scene').getByText('No quorum 2 of 5').waitFor();
-    await region(page, 'Znodes').getByRole('tree').waitFor();
-    expect(await page.locator('.log-who b').allTextContents()).toEqual(['s1', 's3', 's4', 's2', 's5']);
-    const side = region(page, 'Side pane');
-    await side.getByRole('button', { name: 'Demonstrations' }).waitFor();
-    await side.getByRole('treeitem', { name: /^Election/ }).waitFor();
-    await glimpse(page, '.scene-message', 'epoch 2');
-    await side.getByRole('treeitem', { name: /^Sync/ }).waitFor();
-    await latestResult(page).waitFor();
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
-    await glimpse(page, '.scene-message', 'SNAP');
-    for (const name of ['s2', 's5']) {
-      await side
-        .getByRole('button', { name: `${name} discards 1.` })
-        .first()
+  test(
+    'five servers are split, elect a leader, and heal, all without opening a tab',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#s=basics/live-ensemble', LAPTOP);
+      await server(page, 's3').waitFor();
+      await runCommand(page, '5 servers');
+      await page.getByRole('button', { name: 'Split the network' }).click();
+      await page.locator('.scene').getByText('No quorum 2 of 5').waitFor();
+      await region(page, 'Znodes').getByRole('tree').waitFor();
+      expect(await page.locator('.log-who b').allTextContents()).toEqual(['s1', 's3', 's4', 's2', 's5']);
+      const side = region(page, 'Side pane');
+      await side.getByRole('button', { name: 'Demonstrations' }).waitFor();
+      await side.getByRole('treeitem', { name: /^Election/ }).waitFor();
+      await glimpse(page, '.scene-message', 'epoch 2');
+      await side.getByRole('treeitem', { name: /^Sync/ }).waitFor();
+      await latestResult(page).waitFor();
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
+      await glimpse(page, '.scene-message', 'SNAP');
+      for (const name of ['s2', 's5']) {
+        await side
+          .getByRole('button', { name: `${name} discards 1.` })
+          .first()
+          .waitFor();
+      }
+
+      await region(page, 'Logs')
+        .getByText(/\d+ discarded/)
         .waitFor();
-    }
 
-    await region(page, 'Logs')
-      .getByText(/\d+ discarded/)
-      .waitFor();
+      await side.locator('.story-open[data-lasting]').waitFor();
+      const card = await openCard(page);
+      await card.getByText(/you healed the network/i).waitFor();
+      await saveScreenshot(page, 'partition-healed');
+    },
+  );
 
-    await side.locator('.story-open[data-lasting]').waitFor();
-    const card = await openCard(page);
-    await card.getByText(/you healed the network/i).waitFor();
-    await saveScreenshot(page, 'partition-healed');
-  });
-
-  test('no text overlaps or is clipped, from 3 to 15 servers under random faults', async () => {
+  test('no text overlaps or is clipped, from 3 to 15 servers under random faults', { tags: ['release'] }, async () => {
     const page = await openAt(5, undefined, { ...LAPTOP, reducedMotion: 'reduce' });
     const flaws: string[] = [];
     for (const servers of sampleWhere(SIZES, (size) => size === 7 || size === 11)) {

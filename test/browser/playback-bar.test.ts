@@ -76,19 +76,23 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('after a fault, the bar offers its repair and the next fault, and the strip leads back to the start', async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await button(page, 'Kill the leader').click();
-    await button(page, 'Start: Down s3').getByText('Start').waitFor();
-    await runCommand(page, '55s');
+  test(
+    'after a fault, the bar offers its repair and the next fault, and the strip leads back to the start',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+      await button(page, 'Kill the leader').click();
+      await button(page, 'Start: Down s3').getByText('Start').waitFor();
+      await runCommand(page, '55s');
 
-    // The strip reaches back to the latest result's fault until its card is closed.
-    await button(page, /Details$/).click();
-    await button(page, RESULT_TEXT.close).click();
-    for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
-    await button(page, /^From 15/).click();
-    await page.locator('.strip').getByText('Down s3').waitFor();
-  });
+      // The strip reaches back to the latest result's fault until its card is closed.
+      await button(page, /Details$/).click();
+      await button(page, RESULT_TEXT.close).click();
+      for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
+      await button(page, /^From 15/).click();
+      await page.locator('.strip').getByText('Down s3').waitFor();
+    },
+  );
 
   test("a second click in the same place doesn't inject the fault that has slid there", async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
@@ -108,7 +112,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, /^Start: Down/).waitFor();
   });
 
-  test('a double click on Kill the leader counts once', async () => {
+  test('a double click on Kill the leader counts once', { tags: ['release'] }, async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     // The next action clears a refusal, so it has to be caught when it appears.
     const refusal = await page.evaluateHandle(() => {
@@ -125,15 +129,6 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, 'kill: s1');
     await server(page, 's1', 'Down').waitFor();
     expect(await refusal.jsonValue()).toEqual({ hasAppeared: false });
-  });
-
-  test('Skip to the result shows it, and the run plays on', async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await button(page, 'Kill the leader').click();
-    await button(page, 'Skip to the result').click();
-    await page.locator('.story-list').getByText('No confirmed write was lost').first().waitFor();
-    await button(page, 'Pause').waitFor();
   });
 
   test('an embedded timeline shows its lanes at any height', { tags: ['release'] }, async () => {

@@ -37,7 +37,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(page.url()).toMatch(/#practice=winners&n=\d+$/);
   });
 
-  test("Learn leads to each kind, and a history shows an answer's order", async () => {
+  test("Learn leads to each kind, and a history shows an answer's order", { tags: ['release'] }, async () => {
     const page = await open('#lessons');
     await page.getByRole('link', { name: 'Practice what can happen' }).click();
     await page.getByRole('link', { name: /What keeps it linearizable/ }).click();

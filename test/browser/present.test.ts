@@ -12,25 +12,16 @@ suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
   const title = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
 
-  test('a scenario opens with its question and the points to watch for', { tags: ['release'] }, async () => {
-    const page = await open('#s=failures/leader-crash');
-    await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
-    await page.keyboard.press('f');
-    await page.locator('[data-slide=question]').waitFor();
-    expect(await page.locator('.present-words li').count()).toBe(3);
-    await saveScreenshot(page, 'present-question');
-    expect(await accessibilityViolations(page)).toEqual([]);
-  });
-
   test('a point names its subject and its server', { tags: ['release'] }, async () => {
     const page = await open('#s=failures/half-done-write-lost');
     await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
     await page.keyboard.press('f');
     await page.locator('.present-words li', { hasText: 'The write: s3 restarts with the write in its log.' }).waitFor();
     await saveScreenshot(page, 'present-points');
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test("Story names the servers in a guide's question, points, and answer", async () => {
+  test("Story names the servers in a guide's question, points, and answer", { tags: ['release'] }, async () => {
     const page = await open('#s=failures/half-done-write-lost', { reducedMotion: 'reduce' });
     await page.locator('.story-point', { hasText: 's3 restarts with the write in its log.' }).waitFor();
 

@@ -114,24 +114,28 @@ test('links and files reproduce random runs event for event', async () => {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('the page reproduces random runs from their links and writes the same links', async () => {
-    const page = await bench.openAt(1);
-    for (const run of await fc.sample(randomRun(fc), { numRuns: repeats(6, 3), seed: 4 })) {
-      const { fragment, session } = await linkOfRun(run, true);
-      const { event, hash } = cursorOf(session);
-      await page.goto(bench.address + fragment);
-      await page.locator(`.page[data-phase="ready"][data-event="${event}"]`).waitFor();
-      await expect.poll(() => page.locator('.page').getAttribute('data-hash')).toBe(hash);
+  test(
+    'the page reproduces random runs from their links and writes the same links',
+    { tags: ['release'] },
+    async () => {
+      const page = await bench.openAt(1);
+      for (const run of await fc.sample(randomRun(fc), { numRuns: repeats(6, 3), seed: 4 })) {
+        const { fragment, session } = await linkOfRun(run, true);
+        const { event, hash } = cursorOf(session);
+        await page.goto(bench.address + fragment);
+        await page.locator(`.page[data-phase="ready"][data-event="${event}"]`).waitFor();
+        await expect.poll(() => page.locator('.page').getAttribute('data-hash')).toBe(hash);
 
-      // The page writes the same link, except for entries that only the page uses.
-      await page.waitForFunction((own) => location.hash.includes(`&h=${own}`), hash);
-      const written = await readFragment(new URL(page.url()).hash);
-      expect(written?.link).toMatchObject({
-        event,
-        hash,
-        clicks: clicksOf(activeBranch(session)),
-        choices: { seed: run.seed },
-      });
-    }
-  });
+        // The page writes the same link, except for entries that only the page uses.
+        await page.waitForFunction((own) => location.hash.includes(`&h=${own}`), hash);
+        const written = await readFragment(new URL(page.url()).hash);
+        expect(written?.link).toMatchObject({
+          event,
+          hash,
+          clicks: clicksOf(activeBranch(session)),
+          choices: { seed: run.seed },
+        });
+      }
+    },
+  );
 });

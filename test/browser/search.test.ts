@@ -20,7 +20,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(page.url()).toContain('lessons/04-');
   });
 
-  test('Back returns to the results, from the manual, an overview, or a lesson', async () => {
+  test('Back returns to the results, from the manual, an overview, or a lesson', { tags: ['release'] }, async () => {
     const page = await bench.open('#docs=tutorial');
     const box = page.getByRole('searchbox', { name: 'Search the docs' });
     for (const [query, opened] of [
@@ -72,28 +72,32 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a link from another site opens in both boxes without contacting it, and Share says so', async () => {
-    let connections = 0;
-    const other = createServer((socket) => ((connections += 1), socket.destroy())).listen(0, '127.0.0.1');
-    onTestFinished(() => void other.close());
-    await once(other, 'listening');
-    const site = `http://127.0.0.1:${(other.address() as AddressInfo).port}/zablab/`;
-    const page = await bench.open('#docs=tutorial');
-    const box = page.getByRole('searchbox', { name: 'Search the docs' });
-    await box.fill('3.9.7');
-    await page.getByText('so it assumes the bugs of 3.9.5').waitFor();
-    await box.fill(`${site}#s=basics/first-steps&seed=1&e=100`);
-    await box.press('Enter');
-    await titled(page, 'First steps').waitFor();
-    await runCommand(
-      page,
-      `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`,
-      /Open this link/,
-    );
+  test(
+    'a link from another site opens in both boxes without contacting it, and Share says so',
+    { tags: ['release'] },
+    async () => {
+      let connections = 0;
+      const other = createServer((socket) => ((connections += 1), socket.destroy())).listen(0, '127.0.0.1');
+      onTestFinished(() => void other.close());
+      await once(other, 'listening');
+      const site = `http://127.0.0.1:${(other.address() as AddressInfo).port}/zablab/`;
+      const page = await bench.open('#docs=tutorial');
+      const box = page.getByRole('searchbox', { name: 'Search the docs' });
+      await box.fill('3.9.7');
+      await page.getByText('so it assumes the bugs of 3.9.5').waitFor();
+      await box.fill(`${site}#s=basics/first-steps&seed=1&e=100`);
+      await box.press('Enter');
+      await titled(page, 'First steps').waitFor();
+      await runCommand(
+        page,
+        `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`,
+        /Open this link/,
+      );
 
-    await titled(page, 'Leader crash').waitFor();
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await page.getByText('open Docs there, and paste the link into the search box').waitFor();
-    expect([page.url().startsWith(bench.address), connections]).toEqual([true, 0]);
-  });
+      await titled(page, 'Leader crash').waitFor();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      await page.getByText('open Docs there, and paste the link into the search box').waitFor();
+      expect([page.url().startsWith(bench.address), connections]).toEqual([true, 0]);
+    },
+  );
 });

@@ -79,7 +79,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('a step inside a helper opens that file only through its link', async () => {
+  test('a step inside a helper opens that file only through its link', { tags: ['release'] }, async () => {
     const page = await openAt(900, 'apps/master-failover');
     await storyRows(page)
       .getByRole('button', { name: /already taken/ })

@@ -60,7 +60,7 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('the quorum note is whole or absent, however little room the chips leave', async () => {
+  test('the quorum note is whole or absent, however little room the chips leave', { tags: ['release'] }, async () => {
     const page = await openLive();
     await actAt(page, 3, 'kill: s1');
     await server(page, 's1', 'Down').waitFor();
@@ -74,7 +74,7 @@ suite('browser', findChromium(), (chromium) => {
     expect([...seen]).toEqual(['whole', 'absent']);
   });
 
-  test('beside the editor, no offer is cut, and Process promises only what it has', async () => {
+  test('beside the editor, no offer is cut, and Process promises only what it has', { tags: ['release'] }, async () => {
     const page = await openLive();
     await dropText(page, scenarioText('basics/live-group').replace('servers: 3', 'servers: 5'));
     await server(page, 's5', 'Leader').waitFor();

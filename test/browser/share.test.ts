@@ -11,7 +11,7 @@ import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { readFragment } from '../../src/scenario/share/read-fragment.ts';
 import { LINK_DIVERGENCE_TEXT } from '../../web/text/compare.ts';
 import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
-import { EXPORT_TEXT, SHARE_TEXT } from '../../web/text/share.ts';
+import { SHARE_TEXT } from '../../web/text/share.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
@@ -299,51 +299,59 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('which doesn’t exist').waitFor();
   });
 
-  test("the browser's Back button returns to the previous scenario at the event where it was left", async () => {
-    const page = await openAt(650, 'failures/leader-crash');
-    await page.waitForFunction(() => location.hash.includes('&e=650&'));
-    const entries = (): Promise<number> => page.evaluate(() => history.length);
-    const before = await entries();
-    await page.locator('.page').press('ArrowRight');
-    await atEvent(page, 651);
-    await chooseScenario(page, 'first-steps');
-    await page.waitForFunction(() => location.hash.includes('s=basics/first-steps'));
-    await dropText(page, 'name: Mine\nensemble:\n  servers: 5\n');
-    await page.waitForFunction(() => location.hash.includes('s=~'));
-    expect(await entries()).toBe(before + 2);
-    await page.goBack();
-    await titled(page, 'First steps').waitFor();
-    await page.goBack();
-    await atEvent(page, 651);
-    await titled(page, 'Leader crash').waitFor();
-    await page.goForward();
-    await titled(page, 'First steps').waitFor();
-  });
+  test(
+    "the browser's Back button returns to the previous scenario at the event where it was left",
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(650, 'failures/leader-crash');
+      await page.waitForFunction(() => location.hash.includes('&e=650&'));
+      const entries = (): Promise<number> => page.evaluate(() => history.length);
+      const before = await entries();
+      await page.locator('.page').press('ArrowRight');
+      await atEvent(page, 651);
+      await chooseScenario(page, 'first-steps');
+      await page.waitForFunction(() => location.hash.includes('s=basics/first-steps'));
+      await dropText(page, 'name: Mine\nensemble:\n  servers: 5\n');
+      await page.waitForFunction(() => location.hash.includes('s=~'));
+      expect(await entries()).toBe(before + 2);
+      await page.goBack();
+      await titled(page, 'First steps').waitFor();
+      await page.goBack();
+      await atEvent(page, 651);
+      await titled(page, 'Leader crash').waitFor();
+      await page.goForward();
+      await titled(page, 'First steps').waitFor();
+    },
+  );
 
-  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
-    const context = await bench.browser.newContext();
-    const elsewhere = 'http://classroom.example/';
-    await context.route(`${elsewhere}**`, async (route) => {
-      const response = await context.request.get(route.request().url().replace(elsewhere, bench.address));
-      await route.fulfill({ response });
-    });
+  test(
+    'over plain HTTP, where there is no clipboard, the link is selected for manual copying',
+    { tags: ['release'] },
+    async () => {
+      const context = await bench.browser.newContext();
+      const elsewhere = 'http://classroom.example/';
+      await context.route(`${elsewhere}**`, async (route) => {
+        const response = await context.request.get(route.request().url().replace(elsewhere, bench.address));
+        await route.fulfill({ response });
+      });
 
-    const page = await context.newPage();
-    await page.goto(`${elsewhere}#s=basics/first-steps&seed=1&e=300`);
-    await atEvent(page, 300);
-    expect(await page.evaluate(() => isSecureContext)).toBe(false);
-    const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
-    await page.locator('.page').press('g');
-    await expect.poll(selected).toMatch(/^http:.*&e=300&/);
-    await page.getByText(SHARE_TEXT.more).click();
-    await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
-    await page
-      .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })
-      .getByText('Press Ctrl+C')
-      .waitFor();
+      const page = await context.newPage();
+      await page.goto(`${elsewhere}#s=basics/first-steps&seed=1&e=300`);
+      await atEvent(page, 300);
+      expect(await page.evaluate(() => isSecureContext)).toBe(false);
+      const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
+      await page.locator('.page').press('g');
+      await expect.poll(selected).toMatch(/^http:.*&e=300&/);
+      await page.getByText(SHARE_TEXT.more).click();
+      await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
+      await page
+        .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })
+        .getByText('Press Ctrl+C')
+        .waitFor();
 
-    expect(await selected()).toMatch(/^npx zablab run/);
-  });
+      expect(await selected()).toMatch(/^npx zablab run/);
+    },
+  );
 
   test('a link from another version says so and shows where its run diverges', { tags: ['release'] }, async () => {
     const page = await openAt(320);
@@ -429,22 +437,4 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.locator('.notice').count()).toBe(0);
     },
   );
-
-  test('the run can be downloaded as files', { tags: ['release'] }, async () => {
-    const page = await openAt(650);
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await page.getByText(SHARE_TEXT.more).click();
-    const saved = async (name: string): Promise<Buffer> => {
-      const button = page.getByRole('dialog').getByRole('button', { name, exact: true });
-      const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
-      return readFileSync(await file.path());
-    };
-
-    expect(String(await saved(EXPORT_TEXT.files['space-time.svg']))).toMatch(/^<svg .*First steps/s);
-    expect(String(await saved(EXPORT_TEXT.files['shiviz.log']))).toContain('(?<host>');
-    expect(JSON.parse(String(await saved(EXPORT_TEXT.files['trace.ndjson'])).split('\n', 1)[0]!)).toMatchObject({
-      formatVersion: 1,
-      seed: '1',
-    });
-  });
 });

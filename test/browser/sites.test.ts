@@ -62,36 +62,40 @@ suite('browser', findChromium(), (chromium) => {
   const open = (): Promise<Page> =>
     openAt(5, 'basics/first-steps', { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
-  test('the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS', async () => {
-    const page = await open();
-    const pick = async (...path: RegExp[]): Promise<void> => {
-      for (const name of path) await page.getByRole('menuitem', { name }).last().press('Enter');
-      await page.getByRole('menu').first().waitFor({ state: 'detached' });
-    };
+  test(
+    'the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS',
+    { tags: ['release'] },
+    async () => {
+      const page = await open();
+      const pick = async (...path: RegExp[]): Promise<void> => {
+        for (const name of path) await page.getByRole('menuitem', { name }).last().press('Enter');
+        await page.getByRole('menu').first().waitFor({ state: 'detached' });
+      };
 
-    await runToEnd(page, SITES, node(page, /^web ×4 connected/));
-    await page.getByRole('button', { name: '5 servers in 3 sites' }).waitFor();
-    await page.getByText('60 ms round trip').waitFor();
-    expect(await page.locator('.scene-site-link.is-busy').count()).toBe(2);
-    expect(await clippedTexts(page)).toEqual([]);
+      await runToEnd(page, SITES, node(page, /^web ×4 connected/));
+      await page.getByRole('button', { name: '5 servers in 3 sites' }).waitFor();
+      await page.getByText('60 ms round trip').waitFor();
+      expect(await page.locator('.scene-site-link.is-busy').count()).toBe(2);
+      expect(await clippedTexts(page)).toEqual([]);
 
-    await node(page, /^Site europe/).press('Enter');
-    await pick(/^Slow its links/, /^Add 100 ms/);
-    await page.locator('.scene-round-trip', { hasText: '340 ms' }).waitFor();
-    await node(page, /^Site west/).press('Enter');
-    await pick(/^Lose this site/);
-    await node(page, /^Site west, lost/).waitFor();
-    expect(await page.locator('.scene-site-link.is-cut').count()).toBe(2);
-    expect(await accessibilityViolations(page, '.ensemble-pane')).toEqual([]);
-    await page.getByRole('button', { name: 'Start: Site lost west' }).press('Enter');
-    await node(page, /^Site west$/).waitFor();
+      await node(page, /^Site europe/).press('Enter');
+      await pick(/^Slow its links/, /^Add 100 ms/);
+      await page.locator('.scene-round-trip', { hasText: '340 ms' }).waitFor();
+      await node(page, /^Site west/).press('Enter');
+      await pick(/^Lose this site/);
+      await node(page, /^Site west, lost/).waitFor();
+      expect(await page.locator('.scene-site-link.is-cut').count()).toBe(2);
+      expect(await accessibilityViolations(page, '.ensemble-pane')).toEqual([]);
+      await page.getByRole('button', { name: 'Start: Site lost west' }).press('Enter');
+      await node(page, /^Site west$/).waitFor();
 
-    await node(page, /^web ×4/).press('Enter');
-    await pick(/^web3/, /^Kill/);
-    await node(page, /^web ×4 1 down/).waitFor();
-    await chooseAction(page, 's2', /^Network/, /^Break DNS/);
-    await page.getByRole('button', { name: 'Restore: No DNS s2' }).waitFor({ state: 'attached' });
-  });
+      await node(page, /^web ×4/).press('Enter');
+      await pick(/^web3/, /^Kill/);
+      await node(page, /^web ×4 1 down/).waitFor();
+      await chooseAction(page, 's2', /^Network/, /^Break DNS/);
+      await page.getByRole('button', { name: 'Restore: No DNS s2' }).waitFor({ state: 'attached' });
+    },
+  );
 
   test('a slow SNAP shows its progress beside initLimit', { tags: ['release'] }, async () => {
     const page = await open();

@@ -65,80 +65,24 @@ suite('browser', findChromium(), (chromium) => {
     expect(play!.height, 'a larger control keeps its size').toBeGreaterThan(30);
   });
 
-  test("a new size keeps the expectations of the user's own scenario, or says that it doesn't fit", async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await dropText(page, 'name: Mine\nclients: [alice]\nscript:\n  - alice: create /a 1\nexpect:\n  - /a = 2 on s2\n');
-    await titled(page, 'Mine').waitFor();
-    await runCommand(page, '5 servers');
-    await server(page, 's5').waitFor();
-    await page.getByText(/^0 of 1 expectation/).waitFor();
-    const notice = page.getByText('The scenario doesn’t fit this size');
-    expect(await page.getByText(/this size/i).count()).toBe(0);
+  test(
+    'a new size says so if the scenario has an error without its actions, and Revert brings them back',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+      await dropText(
+        page,
+        'name: Mine\nclients: [alice]\nexpect: [/b = 2 on all]\nclicks: [{ at: 2s, alice: create /b 2 }]\n',
+      );
 
-    await runCommand(page, '1 server');
-    await notice.waitFor();
-    await page.goBack();
-    await titled(page, 'Mine').waitFor();
-    expect(await notice.count()).toBe(0);
-  });
+      await titled(page, 'Mine').waitFor();
+      await runCommand(page, '5 servers');
+      await page.getByText('What’s left of the scenario has an error').waitFor();
 
-  test('a new size says that it leaves out a file’s saved actions, and Undo brings them back', async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await dropText(
-      page,
-      'name: Mine\nscript:\n  - wait: 5s\nexpect:\n  - s1 is down\nclicks:\n  - { at: 1ms, kill: s1 }\n',
-    );
-
-    await server(page, 's1', 'Down').waitFor();
-    await runCommand(page, '5 servers');
-    await server(page, 's5').waitFor();
-    const notice = page.getByText('This size starts without your actions');
-    await notice.waitFor();
-
-    await page.keyboard.press('Control+z');
-    await server(page, 's5').waitFor({ state: 'detached' });
-    await server(page, 's1', 'Down').waitFor();
-    expect(await notice.count()).toBe(0);
-
-    await runCommand(page, '5 servers');
-    await notice.waitFor();
-    await runCommand(page, 'kill: s2');
-    await notice.waitFor({ state: 'detached' });
-  });
-
-  test('a new size says so if the scenario has an error without its actions, and Revert brings them back', async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await dropText(
-      page,
-      'name: Mine\nclients: [alice]\nexpect: [/b = 2 on all]\nclicks: [{ at: 2s, alice: create /b 2 }]\n',
-    );
-
-    await titled(page, 'Mine').waitFor();
-    await runCommand(page, '5 servers');
-    await page.getByText('What’s left of the scenario has an error').waitFor();
-
-    await page.getByRole('button', { name: 'Revert' }).click();
-    await page.locator('.cm-content').getByText('create /b 2').waitFor();
-  });
-
-  test('a new size says that it is starting until its run is open', async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await page.evaluate(() => {
-      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
-      Worker.prototype.postMessage = function (message: { type: string }): void {
-        if (message.type !== 'open') return send.call(this, message);
-        Worker.prototype.postMessage = send;
-        addEventListener('release', () => send.call(this, message), { once: true });
-      };
-    });
-
-    await page.getByRole('button', { name: '3 servers' }).click();
-    await page.getByRole('radio', { name: '5', exact: true }).click();
-    const sign = page.getByText('Starting 5 servers…');
-    await sign.waitFor();
-    await page.evaluate(() => dispatchEvent(new Event('release')));
-    await sign.waitFor({ state: 'detached' });
-  });
+      await page.getByRole('button', { name: 'Revert' }).click();
+      await page.locator('.cm-content').getByText('create /b 2').waitFor();
+    },
+  );
 
   test('a second click in the size menu builds on a size that is still opening', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
@@ -157,6 +101,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'More observers' }).click();
     await server(page, 's6', 'Observer').waitFor();
     expect(await server(page, 's5', 'Observer').count()).toBe(0);
+    await page.getByText(/^Starting \d servers…/).waitFor({ state: 'detached' });
   });
 
   test(

@@ -133,7 +133,7 @@ suite('browser', findChromium(), (chromium) => {
     await pauseAndReload(page);
   });
 
-  test('Inspect names the field that decided, and agrees with the stage', async () => {
+  test('Inspect names the field that decided, and agrees with the stage', { tags: ['release'] }, async () => {
     const page = await openAt(200, 'basics/election-of-five');
     await page.keyboard.press('n');
     await expect.poll(() => eventOf(page)).toBeGreaterThan(200);
@@ -167,7 +167,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/^Done: move/).waitFor({ state: 'attached' });
   });
 
-  test('a crowd of messages is stacked, and a click on one pauses and opens it', async () => {
+  test('a crowd of messages is stacked, and a click on one pauses and opens it', { tags: ['release'] }, async () => {
     const page = await openAt(5);
     await dropText(page, CROWD);
     await node(page, /^s5 /).waitFor();

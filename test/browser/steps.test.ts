@@ -40,7 +40,7 @@ async function advance(page: Page, times: number, key = 'n'): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('a write that a fault caught is told along with the result', async () => {
+  test('a write that a fault caught is told along with the result', { tags: ['release'] }, async () => {
     const page = await open('#s=basics/one-write', LAPTOP);
     await page.locator('.story-hint').waitFor();
     await advance(page, 2);
@@ -155,20 +155,24 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
-    const page = await open('#s=basics/first-steps&e=1', LAPTOP);
-    const script =
-      '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
-    await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
-    await titled(page, 'Cut off').waitFor();
-    await runCommand(page, '5s');
-    const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
-    expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
+  test(
+    'a client’s timer stays on one line, within the room that the layout keeps for it',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('#s=basics/first-steps&e=1', LAPTOP);
+      const script =
+        '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
+      await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
+      await titled(page, 'Cut off').waitFor();
+      await runCommand(page, '5s');
+      const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
+      expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
 
-    // Queued requests pass behind its words.
-    const backgrounds = await timer
-      .locator('> :is(span, b)')
-      .evaluateAll((words) => words.map((each) => getComputedStyle(each).backgroundColor));
-    expect(backgrounds).toEqual([expect.not.stringContaining('rgba'), expect.not.stringContaining('rgba')]);
-  });
+      // Queued requests pass behind its words.
+      const backgrounds = await timer
+        .locator('> :is(span, b)')
+        .evaluateAll((words) => words.map((each) => getComputedStyle(each).backgroundColor));
+      expect(backgrounds).toEqual([expect.not.stringContaining('rgba'), expect.not.stringContaining('rgba')]);
+    },
+  );
 });

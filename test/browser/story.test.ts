@@ -71,33 +71,37 @@ const EMBEDDED_SUBJECTS = [
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, openFast } = workbench(chromium);
 
-  test("the prompt prints zkCli's output where a row says less, and explains the shell's own commands", async () => {
-    const page = await open(DEFAULT_ADDRESS, LAPTOP);
-    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
-    const output = page.getByRole('textbox', { name: 'Output of the command' });
-    const send = async (text: string): Promise<void> => {
-      await prompt.fill(text);
-      await prompt.press('Enter');
-    };
+  test(
+    "the prompt prints zkCli's output where a row says less, and explains the shell's own commands",
+    { tags: ['release'] },
+    async () => {
+      const page = await open(DEFAULT_ADDRESS, LAPTOP);
+      const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+      const output = page.getByRole('textbox', { name: 'Output of the command' });
+      const send = async (text: string): Promise<void> => {
+        await prompt.fill(text);
+        await prompt.press('Enter');
+      };
 
-    await send('get /nothing\nls /\nstat /online/bob');
-    await expect
-      .poll(() => output.inputValue())
-      .toMatch(
-        /^> get \/nothing\nNode does not exist.*\n> ls \/\n\[alice.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/,
-      );
+      await send('get /nothing\nls /\nstat /online/bob');
+      await expect
+        .poll(() => output.inputValue())
+        .toMatch(
+          /^> get \/nothing\nNode does not exist.*\n> ls \/\n\[alice.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/,
+        );
 
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    await output.waitFor({ state: 'detached' });
-    await send('help');
-    await expect.poll(() => output.inputValue()).toMatch(/^> help\nZKCLI’S COMMANDS\n/);
-    await send('history');
-    await expect.poll(() => output.inputValue()).toContain('Press Up');
-    await send('ls2 /');
-    await page.getByText('Did you mean ls -s?').waitFor();
-    await prompt.pressSequentially('ls /');
-    expect(await prompt.inputValue()).toBe('ls /');
-  });
+      await page.getByRole('button', { name: 'Kill the leader' }).click();
+      await output.waitFor({ state: 'detached' });
+      await send('help');
+      await expect.poll(() => output.inputValue()).toMatch(/^> help\nZKCLI’S COMMANDS\n/);
+      await send('history');
+      await expect.poll(() => output.inputValue()).toContain('Press Up');
+      await send('ls2 /');
+      await page.getByText('Did you mean ls -s?').waitFor();
+      await prompt.pressSequentially('ls /');
+      expect(await prompt.inputValue()).toBe('ls /');
+    },
+  );
 
   test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {
     const page = await open('#s=services/configuration', LAPTOP);
@@ -159,53 +163,61 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => isInView(storyRows(page).locator('.line-why li').last())).toBe(true);
   });
 
-  test('a fresh page plays a kill, and then a start, to a rest that shows what each did', async () => {
-    const page = await openFast('#s=basics/live-group&seed=1&e=882', { viewport: LAPTOP.viewport });
-    await atEvent(page, 882);
-    await button(page, 'Kill the leader').click();
-    await server(page, 's3', 'Down').waitFor();
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await latestResult(page).waitFor();
+  test(
+    'a fresh page plays a kill, and then a start, to a rest that shows what each did',
+    { tags: ['release'] },
+    async () => {
+      const page = await openFast('#s=basics/live-group&seed=1&e=882', { viewport: LAPTOP.viewport });
+      await atEvent(page, 882);
+      await button(page, 'Kill the leader').click();
+      await server(page, 's3', 'Down').waitFor();
+      await page.getByRole('button', { name: 'Play', exact: true }).click();
+      await latestResult(page).waitFor();
 
-    await expect.poll(() => textsInView(page, ARROW_ROWS)).toHaveLength(10);
-    expect(await textsInView(page, '.story-reasons, .story-heading, .result-row')).toEqual([
-      'You killed s3. s1 and s2 lose their connections to it, drop alice and bob, and start an election.',
-      's2 takes over from s3',
-      expect.stringMatching(/^No write was possible for \d+ ms\. No confirmed write was lost\. Details$/),
-    ]);
+      await expect.poll(() => textsInView(page, ARROW_ROWS)).toHaveLength(10);
+      expect(await textsInView(page, '.story-reasons, .story-heading, .result-row')).toEqual([
+        'You killed s3. s1 and s2 lose their connections to it, drop alice and bob, and start an election.',
+        's2 takes over from s3',
+        expect.stringMatching(/^No write was possible for \d+ ms\. No confirmed write was lost\. Details$/),
+      ]);
 
-    await page.locator('output', { hasText: 'You killed s3. No write was possible' }).waitFor({ state: 'attached' });
+      await page.locator('output', { hasText: 'You killed s3. No write was possible' }).waitFor({ state: 'attached' });
 
-    // Only one of the chart and the card fits, and the next action takes the card's place.
-    await openCard(page);
-    await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
-    expect(await page.locator('.story-open').count()).toBe(0);
-    await button(page, /^Start/).click();
-    await page.locator('.story-open[data-lasting]').waitFor();
-    await expect
-      .poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String))
-      .toMatch(/You started s3.*DIFF.*UPTODATE/);
+      // Only one of the chart and the card fits, and the next action takes the card's place.
+      await openCard(page);
+      await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
+      expect(await page.locator('.story-open').count()).toBe(0);
+      await button(page, /^Start/).click();
+      await page.locator('.story-open[data-lasting]').waitFor();
+      await expect
+        .poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String))
+        .toMatch(/You started s3.*DIFF.*UPTODATE/);
 
-    expect(await region(page, 'Result').count()).toBe(0);
-  });
+      expect(await region(page, 'Result').count()).toBe(0);
+    },
+  );
 
-  test('on the first screen, clicks alone show znodes that survive a failover, and one that ends with its session', async () => {
-    const page = await openFast(DEFAULT_ADDRESS, { viewport: LAPTOP.viewport });
-    const members = page.locator('.znode[data-kind=ephemeral]');
-    await button(page, 'Kill the leader').click();
-    await server(page, 's3', 'Down').waitFor();
-    await latestResult(page).or(storyRows(page).getByText('takes over')).first().waitFor();
-    await expect
-      .poll(() => members.allTextContents())
-      .toEqual(['alice', 'bob'].map((name) => expect.stringContaining(`owned by ${name}`)));
+  test(
+    'on the first screen, clicks alone show znodes that survive a failover, and one that ends with its session',
+    { tags: ['release'] },
+    async () => {
+      const page = await openFast(DEFAULT_ADDRESS, { viewport: LAPTOP.viewport });
+      const members = page.locator('.znode[data-kind=ephemeral]');
+      await button(page, 'Kill the leader').click();
+      await server(page, 's3', 'Down').waitFor();
+      await latestResult(page).or(storyRows(page).getByText('takes over')).first().waitFor();
+      await expect
+        .poll(() => members.allTextContents())
+        .toEqual(['alice', 'bob'].map((name) => expect.stringContaining(`owned by ${name}`)));
 
-    await button(page, 'Kill bob').click();
-    await glimpse(page, '.znode', 'its session expires in');
-    await storyRows(page).getByText('bob’s session expires, so ZooKeeper deletes /online/bob.').waitFor();
-    await expect.poll(() => members.count()).toBe(1);
-  });
+      await button(page, 'Kill bob').click();
+      await glimpse(page, '.znode', 'its session expires in');
+      await storyRows(page).getByText('bob’s session expires, so ZooKeeper deletes /online/bob.').waitFor();
+      await expect.poll(() => members.count()).toBe(1);
+    },
+  );
 
-  test('a kill whose election has more rows keeps them all in view too', async () => {
+  test('a kill whose election has more rows keeps them all in view too', { tags: ['release'] }, async () => {
     const page = await openAt(760, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
@@ -214,46 +226,54 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => textsInView(page, '.sequence-row')).toHaveLength(19);
   });
 
-  test('an isolation merges its votes but keeps every phase, and shows its card too if there is room', async () => {
-    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
-    await button(page, 'Isolate the leader').click();
-    await currentSentence(page).getByText('You isolated').waitFor();
-    await runCommand(page, '25s');
-    const told = (): Promise<string> =>
-      textsInView(page, '.story-reasons, .story-sentence, .sequence-row, .result-row').then(String);
-    await expect
-      .poll(told)
-      .toMatch(
-        /You isolated s3.*heard nothing from s\d.*cut off.*s2 wins: same zxid.*LEADERINFO.*UPTODATE.*No write was possible/,
-      );
+  test(
+    'an isolation merges its votes but keeps every phase, and shows its card too if there is room',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+      await button(page, 'Isolate the leader').click();
+      await currentSentence(page).getByText('You isolated').waitFor();
+      await runCommand(page, '25s');
+      const told = (): Promise<string> =>
+        textsInView(page, '.story-reasons, .story-sentence, .sequence-row, .result-row').then(String);
+      await expect
+        .poll(told)
+        .toMatch(
+          /You isolated s3.*heard nothing from s\d.*cut off.*s2 wins: same zxid.*LEADERINFO.*UPTODATE.*No write was possible/,
+        );
 
-    expect(await accessibilityViolations(page, '.story')).toEqual([]);
-    expect(await page.locator('.story-end').count()).toBe(0);
+      expect(await accessibilityViolations(page, '.story')).toEqual([]);
+      expect(await page.locator('.story-end').count()).toBe(0);
 
-    await page.setViewportSize({ width: 1920, height: 1200 });
-    await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
-    expect(await told()).toMatch(/vote s2.*LEADERINFO.*UPTODATE/);
+      await page.setViewportSize({ width: 1920, height: 1200 });
+      await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
+      expect(await told()).toMatch(/vote s2.*LEADERINFO.*UPTODATE/);
 
-    await page.setViewportSize(LAPTOP.viewport);
-    await button(page, 'Edit scenario').click();
-    await openPanel(page, 'Story');
-    await expect.poll(() => isInView(page.locator('.result-row'))).toBe(true);
-  });
+      await page.setViewportSize(LAPTOP.viewport);
+      await button(page, 'Edit scenario').click();
+      await openPanel(page, 'Story');
+      await expect.poll(() => isInView(page.locator('.result-row'))).toBe(true);
+    },
+  );
 
-  test('seven servers rest with the winner and the whole handshake in view, or with only the sentence in a low window', async () => {
-    const page = await openAt(100, 'basics/first-steps', LAPTOP);
-    await dropText(page, scenarioText('basics/live-group').replace('servers: 3', 'servers: 7'));
-    await server(page, 's7', 'Leader').waitFor();
-    for (const line of ['3s', 'kill: leader', '8s']) await runCommand(page, line);
-    const told = (): Promise<string> => textsInView(page, `.story-sentence, ${ARROW_ROWS}, .result-row`).then(String);
-    await expect
-      .poll(told)
-      .toMatch(/s6 wins: same zxid, highest ID.*FOLLOWERINFO.*ACKEPOCH.*DIFF.*UPTODATE.*No write was possible/);
+  test(
+    'seven servers rest with the winner and the whole handshake in view, or with only the sentence in a low window',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(100, 'basics/first-steps', LAPTOP);
+      await dropText(page, scenarioText('basics/live-group').replace('servers: 3', 'servers: 7'));
+      await server(page, 's7', 'Leader').waitFor();
+      for (const line of ['3s', 'kill: leader', '8s']) await runCommand(page, line);
+      const told = (): Promise<string> => textsInView(page, `.story-sentence, ${ARROW_ROWS}, .result-row`).then(String);
+      await expect
+        .poll(told)
+        .toMatch(/s6 wins: same zxid, highest ID.*FOLLOWERINFO.*ACKEPOCH.*DIFF.*UPTODATE.*No write was possible/);
 
-    await page.setViewportSize({ width: 1366, height: 520 });
-    await expect.poll(told).toMatch(/^s6 wins the election\.[^›]*No write was possible/);
-    expect(await page.locator('.story-open .sequence-names').isVisible()).toBe(false);
-  });
+      await page.setViewportSize({ width: 1366, height: 520 });
+      await expect.poll(told).toMatch(/^s6 wins the election\.[^›]*No write was possible/);
+      expect(await page.locator('.story-open .sequence-names').isVisible()).toBe(false);
+    },
+  );
 
   test('after a takeover, the caption says who leads, and the steps below the chart are a click away', async () => {
     const page = await openAt(882, 'basics/live-group', LAPTOP);
@@ -278,25 +298,29 @@ suite('browser', findChromium(), (chromium) => {
     expect(await later.first().locator(':focus').count()).toBe(1);
   });
 
-  test("Watch sets a watch at once, and the servers' cards list the znode's children", async () => {
-    const page = await openFast('#s=basics/live-group&seed=1&e=882', LAPTOP);
-    await atEvent(page, 882);
-    const prompt = page.locator('.zk-input').first();
-    await prompt.fill('get /half');
-    await page
-      .getByRole('treeitem', { name: /^online/ })
-      .locator('b')
-      .click();
-    await page.getByRole('button', { name: 'Watch', exact: true }).click();
-    await page.locator('.znode-watch', { hasText: 'Watched by alice' }).waitFor();
-    expect(await prompt.inputValue()).toBe('get /half');
-    await server(page, 's1').getByText('[alice, bob]').waitFor();
+  test(
+    "Watch sets a watch at once, and the servers' cards list the znode's children",
+    { tags: ['release'] },
+    async () => {
+      const page = await openFast('#s=basics/live-group&seed=1&e=882', LAPTOP);
+      await atEvent(page, 882);
+      const prompt = page.locator('.zk-input').first();
+      await prompt.fill('get /half');
+      await page
+        .getByRole('treeitem', { name: /^online/ })
+        .locator('b')
+        .click();
+      await page.getByRole('button', { name: 'Watch', exact: true }).click();
+      await page.locator('.znode-watch', { hasText: 'Watched by alice' }).waitFor();
+      expect(await prompt.inputValue()).toBe('get /half');
+      await server(page, 's1').getByText('[alice, bob]').waitFor();
 
-    for (const line of ['kill: bob', '40s']) await runCommand(page, line);
-    await server(page, 's1').getByText('[alice]').waitFor();
-  });
+      for (const line of ['kill: bob', '40s']) await runCommand(page, line);
+      await server(page, 's1').getByText('[alice]').waitFor();
+    },
+  );
 
-  test('the folded result names a lost session, and leads to its reason', async () => {
+  test('the folded result names a lost session, and leads to its reason', { tags: ['release'] }, async () => {
     const page = await openAt(882, 'basics/live-group', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
@@ -331,15 +355,23 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test.for(everyNth(EMBEDDED_SUBJECTS, 4, 2))('?embed=%s keeps its subject', async ([name, part]) => {
-    const page = await open(`?embed=${name}#s=basics/first-steps&seed=1&e=650`);
-    await page.locator(part).first().waitFor();
-    expect(await page.locator('[data-pane]').count()).toBe(1);
-  });
+  test.for(everyNth(EMBEDDED_SUBJECTS, 4, 2))(
+    '?embed=%s keeps its subject',
+    { tags: ['release'] },
+    async ([name, part]) => {
+      const page = await open(`?embed=${name}#s=basics/first-steps&seed=1&e=650`);
+      await page.locator(part).first().waitFor();
+      expect(await page.locator('[data-pane]').count()).toBe(1);
+    },
+  );
 
-  test('?embed=violation shows the numbered steps, at the moment that the link names', { tags: ['release'] }, async () => {
-    const page = await open('?embed=violation#s=bugs/zookeeper-4643&timing=simple&e=880');
-    await page.locator('.violation-steps').waitFor();
-    expect(await eventOf(page)).toBe(880);
-  });
+  test(
+    '?embed=violation shows the numbered steps, at the moment that the link names',
+    { tags: ['release'] },
+    async () => {
+      const page = await open('?embed=violation#s=bugs/zookeeper-4643&timing=simple&e=880');
+      await page.locator('.violation-steps').waitFor();
+      expect(await eventOf(page)).toBe(880);
+    },
+  );
 });

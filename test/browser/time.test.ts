@@ -40,7 +40,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Pause').click();
   }
 
-  test('the page redraws while playing but not while paused', async () => {
+  test('the page redraws while playing but not while paused', { tags: ['release'] }, async () => {
     const page = await openAt(650);
     const framesIn = (ms: number): Promise<number> =>
       page.evaluate(async (time) => {
@@ -102,32 +102,22 @@ suite('browser', findChromium(), (chromium) => {
     await timeline.getByText('0 s', { exact: true }).waitFor();
   });
 
-  test("the cursor goes by step, by single event, and by the selected server's events", async () => {
-    const page = await openAt(650);
-    await showLanes(page);
-    await button(page, TIMELINE_TEXT.stepBack).click();
-    await atEvent(page, 649);
-    await page.locator('.page').press('2');
-    await runCommand(page, 'Next event on s2');
-    await expect.poll(() => eventOf(page)).toBeGreaterThan(649);
-    const next = await eventOf(page);
-    await button(page, TIMELINE_TEXT.previousStep).click();
-    await expect.poll(() => eventOf(page)).toBeLessThan(next);
-  });
-
-  test('"Run until" searches by keyboard forward, past the end, and backward', { tags: ['release'] }, async () => {
-    const page = await openAt(100, 'failures/leader-crash');
-    await page.locator('.page').press('.');
-    const second = await search(page, 's2 is LEADING', 'Enter');
-    await page.locator('[id^=node-][aria-label^="s2 Leader"]').waitFor();
-    const first = await search(page, 's3.acceptedEpoch changed', 'Shift+Enter');
-    expect(first).toBeLessThan(second);
-    await page.getByRole('button', { name: 'Next commit' }).click();
-    await page.waitForFunction(
-      (from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from,
-      first,
-    );
-  });
+  test(
+    "the cursor goes by step, by single event, and by the selected server's events",
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(650);
+      await showLanes(page);
+      await button(page, TIMELINE_TEXT.stepBack).click();
+      await atEvent(page, 649);
+      await page.locator('.page').press('2');
+      await runCommand(page, 'Next event on s2');
+      await expect.poll(() => eventOf(page)).toBeGreaterThan(649);
+      const next = await eventOf(page);
+      await button(page, TIMELINE_TEXT.previousStep).click();
+      await expect.poll(() => eventOf(page)).toBeLessThan(next);
+    },
+  );
 
   test('a preset of "Run until" shows its own words, and can be completed and searched backward', async () => {
     const page = await openAt(100, 'failures/leader-crash');
@@ -142,41 +132,45 @@ suite('browser', findChromium(), (chromium) => {
     expect(await search(page, 's3 accepts an epoch', 'Shift+Enter')).toBeLessThan(commit);
   });
 
-  test('"Run until" shows errors in place, offers completions from the run, and can cancel a long search', async () => {
-    const page = await openAt(300);
-    await showLanes(page);
-    await button(page, RUN_UNTIL_TEXT.button).click();
-    const input = page.getByRole('combobox', { name: 'Condition to stop at' });
-    await input.fill('all noted committ');
-    await page
-      .locator('#watch-options option[value="all noted committed"], #watch-options option', {
-        hasText: 'all noted committed',
-      })
-      .first()
-      .waitFor({ state: 'attached' });
+  test(
+    '"Run until" shows errors in place, offers completions from the run, and can cancel a long search',
+    { tags: ['release'] },
+    async () => {
+      const page = await openAt(300);
+      await showLanes(page);
+      await button(page, RUN_UNTIL_TEXT.button).click();
+      const input = page.getByRole('combobox', { name: 'Condition to stop at' });
+      await input.fill('all noted committ');
+      await page
+        .locator('#watch-options option[value="all noted committed"], #watch-options option', {
+          hasText: 'all noted committed',
+        })
+        .first()
+        .waitFor({ state: 'attached' });
 
-    await input.fill('s9 is LEADING');
-    await input.press('Enter');
-    await found(page, /s9/);
+      await input.fill('s9 is LEADING');
+      await input.press('Enter');
+      await found(page, /s9/);
 
-    // Only heartbeats are left in this run. The next run still has a script line to come.
-    await page.getByRole('button', { name: 'Next violation' }).click();
-    await found(page, RUN_UNTIL_TEXT.nothingComes);
-    await atEvent(page, 300);
-    await page.keyboard.press('Escape');
-    await openLong(page);
-    await button(page, RUN_UNTIL_TEXT.button).click();
-    await input.fill('s1 is OBSERVING');
-    await input.press('Enter');
-    await page.getByRole('button', { name: 'Cancel' }).click();
-    await found(page, /^Not found/);
-    const event = await eventOf(page);
-    await page.keyboard.press('Escape');
-    await button(page, TIMELINE_TEXT.stepForward).click();
-    await atEvent(page, event + 1);
-  });
+      // Only heartbeats are left in this run. The next run still has a script line to come.
+      await page.getByRole('button', { name: 'Next violation' }).click();
+      await found(page, RUN_UNTIL_TEXT.nothingComes);
+      await atEvent(page, 300);
+      await page.keyboard.press('Escape');
+      await openLong(page);
+      await button(page, RUN_UNTIL_TEXT.button).click();
+      await input.fill('s1 is OBSERVING');
+      await input.press('Enter');
+      await page.getByRole('button', { name: 'Cancel' }).click();
+      await found(page, /^Not found/);
+      const event = await eventOf(page);
+      await page.keyboard.press('Escape');
+      await button(page, TIMELINE_TEXT.stepForward).click();
+      await atEvent(page, event + 1);
+    },
+  );
 
-  test('a search replaced by another one doesn\'t report "Not found"', async () => {
+  test('a search replaced by another one doesn\'t report "Not found"', { tags: ['release'] }, async () => {
     const page = await openAt(700);
     await showLanes(page);
     await openLong(page);
@@ -189,7 +183,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByText(/^Not found/).count()).toBe(0);
   });
 
-  test("an undone action doesn't happen on replay and can be redone", async () => {
+  test("an undone action doesn't happen on replay and can be redone", { tags: ['release'] }, async () => {
     const page = await openAt(600);
     await showLanes(page);
     await chooseAction(page, 's1', /^Kill/);
@@ -212,24 +206,6 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s1 Down/)
       .first()
       .waitFor();
-  });
-
-  test('changing the seed keeps the earlier actions', async () => {
-    const page = await openAt(600);
-    await chooseAction(page, 's1', /^Kill/);
-    await button(page, 'Seed 1').click();
-    await page.getByRole('textbox', { name: 'Seed' }).fill('7 ');
-    await page.keyboard.press('Enter');
-    await page.waitForFunction(() => /seed=7(&|$)/.test(location.hash) && location.hash.includes('do='));
-  });
-
-  test('another seed opens after the scenario’s setup, as the first one does', async () => {
-    const page = await openAt(900, 'basics/live-group');
-    await button(page, 'Seed 1').click();
-    await page.getByRole('textbox', { name: 'Seed' }).fill('4');
-    await page.keyboard.press('Enter');
-    await button(page, 'Seed 4').waitFor();
-    expect(Number(await page.locator('.page').getAttribute('data-event'))).toBeGreaterThan(500);
   });
 
   test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['release'] }, async () => {

@@ -66,26 +66,30 @@ suite('browser', findChromium(), (chromium) => {
     return { page, runs };
   }
 
-  test('every pane opens where the entry was deleted, and Next continues from there', { tags: ['release'] }, async () => {
-    const { page } = await follow();
-    const present = region(page, 'Story').locator('[aria-current=step]');
-    await present.getByText(/s2 deletes entry 3/).waitFor();
-    await region(page, 'Logs')
-      .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
-      .waitFor();
+  test(
+    'every pane opens where the entry was deleted, and Next continues from there',
+    { tags: ['release'] },
+    async () => {
+      const { page } = await follow();
+      const present = region(page, 'Story').locator('[aria-current=step]');
+      await present.getByText(/s2 deletes entry 3/).waitFor();
+      await region(page, 'Logs')
+        .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
+        .waitFor();
 
-    await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
-    await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
-    await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();
-    expect(await accessibilityViolations(page)).toEqual([]);
+      await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
+      await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
+      await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();
+      expect(await accessibilityViolations(page)).toEqual([]);
 
-    await region(page, 'Code').getByRole('button', { name: 'line 33' }).click();
-    await page.locator('.cm-waiting', { hasText: 'persist(' }).waitFor();
-    await page.getByRole('button', { name: 'Next step' }).click();
-    await expect.poll(() => present.textContent()).not.toContain('deletes');
-    await page.locator('.story-badge').first().click();
-    await page.getByText('step 1 of').waitFor();
-  });
+      await region(page, 'Code').getByRole('button', { name: 'line 33' }).click();
+      await page.locator('.cm-waiting', { hasText: 'persist(' }).waitFor();
+      await page.getByRole('button', { name: 'Next step' }).click();
+      await expect.poll(() => present.textContent()).not.toContain('deletes');
+      await page.locator('.story-badge').first().click();
+      await page.getByText('step 1 of').waitFor();
+    },
+  );
 
   test(
     "the page follows each test, and doesn't replace a trace that was opened there",
@@ -135,32 +139,36 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test('a long trace is drawn in part, and the keyboard moves along its lines and messages', async () => {
-    const page = await openTrace(longTrace(30_000));
-    await choose(page, 'Level of detail', 'All events');
-    await choose(page, 'Messages to show', 'All messages');
-    await page.getByRole('slider', { name: 'Position in the run' }).fill('30000');
-    await titled(page, 'Step 2: Persistence').click();
-    await atEvent(page, '30,000');
-    expect(await region(page, 'Story').getByRole('listitem').count()).toBeLessThan(40);
-    await page.keyboard.press('ArrowLeft');
-    await atEvent(page, '29,999');
-    const diagram = page.getByRole('slider', { name: 'Space-time diagram' });
+  test(
+    'a long trace is drawn in part, and the keyboard moves along its lines and messages',
+    { tags: ['release'] },
+    async () => {
+      const page = await openTrace(longTrace(30_000));
+      await choose(page, 'Level of detail', 'All events');
+      await choose(page, 'Messages to show', 'All messages');
+      await page.getByRole('slider', { name: 'Position in the run' }).fill('30000');
+      await titled(page, 'Step 2: Persistence').click();
+      await atEvent(page, '30,000');
+      expect(await region(page, 'Story').getByRole('listitem').count()).toBeLessThan(40);
+      await page.keyboard.press('ArrowLeft');
+      await atEvent(page, '29,999');
+      const diagram = page.getByRole('slider', { name: 'Space-time diagram' });
 
-    // The diagram's keyboard shortcuts work once its first canvas has been drawn.
-    await page.locator('.space-time-box canvas[width]').first().waitFor();
-    await diagram.focus();
-    await diagram.press('ArrowLeft');
-    await atEvent(page, '29,997');
-    await diagram.press('Enter');
-    await atEvent(page, '29,998');
-    expect(await diagram.getAttribute('aria-valuetext')).toContain(
-      's2 receives ping from s1: {type: "ping", round: 29996}',
-    );
+      // The diagram's keyboard shortcuts work once its first canvas has been drawn.
+      await page.locator('.space-time-box canvas[width]').first().waitFor();
+      await diagram.focus();
+      await diagram.press('ArrowLeft');
+      await atEvent(page, '29,997');
+      await diagram.press('Enter');
+      await atEvent(page, '29,998');
+      expect(await diagram.getAttribute('aria-valuetext')).toContain(
+        's2 receives ping from s1: {type: "ping", round: 29996}',
+      );
 
-    await page.getByRole('button', { name: TRACE_TEXT.jump }).press('Enter');
-    await page.getByText(/^step (\d+) of \1$/).waitFor();
-  });
+      await page.getByRole('button', { name: TRACE_TEXT.jump }).press('Enter');
+      await page.getByText(/^step (\d+) of \1$/).waitFor();
+    },
+  );
 
   test(
     'on a phone, a file can be selected, a damaged one is reported, and axe finds no violations',

@@ -17,14 +17,14 @@ script:
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('warnings appear beside the verdict', async () => {
+  test('warnings appear beside the verdict', { tags: ['release'] }, async () => {
     const page = await bench.openAt(100);
     await dropText(page, SLIPS);
     await page.getByRole('button', { name: '2 warnings' }).click();
     await page.getByRole('dialog').getByText('changed nothing').waitFor();
   });
 
-  test('an experiment in JSON opens as an experiment', async () => {
+  test('an experiment in JSON opens as an experiment', { tags: ['release'] }, async () => {
     const page = await bench.openAt(100);
     await dropText(
       page,

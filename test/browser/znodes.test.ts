@@ -58,63 +58,71 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
   });
 
-  test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
-    const page = await open(KAFKA);
-    await press(page, 'Maximize Znodes');
-    await press(page, '2 differ');
-    await press(page, '2 differ: 1/2');
-    const card = cardOf(page, STATE);
-    await card.getByText('stale on s1').waitFor();
-    expect(await card.locator('[data-standing=stale] mark').allTextContents()).toEqual(['0', '3', '[1, 2, 3]']);
+  test(
+    'the count leads to a stale field, Set changes it, and Undo takes that back',
+    { tags: ['release'] },
+    async () => {
+      const page = await open(KAFKA);
+      await press(page, 'Maximize Znodes');
+      await press(page, '2 differ');
+      await press(page, '2 differ: 1/2');
+      const card = cardOf(page, STATE);
+      await card.getByText('stale on s1').waitFor();
+      expect(await card.locator('[data-standing=stale] mark').allTextContents()).toEqual(['0', '3', '[1, 2, 3]']);
 
-    const find = page.getByRole('searchbox', { name: 'Find a znode' });
-    await find.fill('users');
-    await press(card, 'Set');
-    await card.locator('.zk-input:focus').waitFor();
-    for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) {
-      expect(await accessibilityViolations(page, part)).toEqual([]);
-    }
+      const find = page.getByRole('searchbox', { name: 'Find a znode' });
+      await find.fill('users');
+      await press(card, 'Set');
+      await card.locator('.zk-input:focus').waitFor();
+      for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) {
+        expect(await accessibilityViolations(page, part)).toEqual([]);
+      }
 
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.insertText(',"note":"<img src=x> 東京"');
-    await page.keyboard.press('Enter');
-    const note = card.getByText('"note": "<img src=x> 東京"').first();
-    await note.waitFor();
-    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-
-    await page.keyboard.press('Control+z');
-    await note.waitFor({ state: 'detached' });
-    expect(await find.inputValue()).toBe('users');
-    const event = await eventOf(page);
-    await press(card.locator('[data-standing=stale]'), /^Written in/);
-    await card.getByText('version 0').waitFor();
-    expect(await eventOf(page)).toBeLessThan(event);
-  });
-
-  test('Find and the palette select a znode by keyboard, and Story keeps its place', { tags: ['release'] }, async () => {
-    const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
-    await page.getByRole('tree').waitFor();
-    const story = page.locator('.story-list');
-    await story.evaluate((box) => void (box.scrollTop = 20));
-
-    await page.getByRole('searchbox', { name: 'Find a znode' }).fill('pay');
-    for (const topic of ['payments', 'payouts']) {
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.insertText(',"note":"<img src=x> 東京"');
       await page.keyboard.press('Enter');
-      await cardOf(page, `/brokers/topics/${topic}`).waitFor();
-    }
+      const note = card.getByText('"note": "<img src=x> 東京"').first();
+      await note.waitFor();
+      await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
 
-    await page.keyboard.press('Escape');
+      await page.keyboard.press('Control+z');
+      await note.waitFor({ state: 'detached' });
+      expect(await find.inputValue()).toBe('users');
+      const event = await eventOf(page);
+      await press(card.locator('[data-standing=stale]'), /^Written in/);
+      await card.getByText('version 0').waitFor();
+      expect(await eventOf(page)).toBeLessThan(event);
+    },
+  );
 
-    await page.keyboard.press('Control+k');
-    await page.getByRole('dialog').getByRole('combobox').pressSequentially('/refu');
-    await page.locator('[role=menuitem][data-focused]', { hasText: '/brokers/topics/refunds' }).waitFor();
-    await page.keyboard.press('Enter');
-    await page.getByRole('treeitem', { name: /refunds/, selected: true }).waitFor();
+  test(
+    'Find and the palette select a znode by keyboard, and Story keeps its place',
+    { tags: ['release'] },
+    async () => {
+      const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
+      await page.getByRole('tree').waitFor();
+      const story = page.locator('.story-list');
+      await story.evaluate((box) => void (box.scrollTop = 20));
 
-    await press(page, 'Close the details');
-    await story.waitFor();
-    expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
-  });
+      await page.getByRole('searchbox', { name: 'Find a znode' }).fill('pay');
+      for (const topic of ['payments', 'payouts']) {
+        await page.keyboard.press('Enter');
+        await cardOf(page, `/brokers/topics/${topic}`).waitFor();
+      }
+
+      await page.keyboard.press('Escape');
+
+      await page.keyboard.press('Control+k');
+      await page.getByRole('dialog').getByRole('combobox').pressSequentially('/refu');
+      await page.locator('[role=menuitem][data-focused]', { hasText: '/brokers/topics/refunds' }).waitFor();
+      await page.keyboard.press('Enter');
+      await page.getByRole('treeitem', { name: /refunds/, selected: true }).waitFor();
+
+      await press(page, 'Close the details');
+      await story.waitFor();
+      expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
+    },
+  );
 
   test(
     'on a phone, the details are under the tree, where a child is added and deleted',
