@@ -55,13 +55,17 @@ const JAVA: Edits = [
 const JDK = findTool('install a JDK', 'javac', '-version');
 
 suite('labs in Java', JDK, () => {
-  test('a Java solution passes the first two steps, and a compile error is reported', async () => {
-    expect(pointsOf(await graded('log.java', edited(starter('.java'), JAVA)))).toEqual(FIRST_TWO);
-    const { marks } = await graded('log.java', 'class Log {\n  int x = "";\n}');
-    expect(marks[0]?.why[0]).toMatch(/Log\.java:2: error: /);
-  });
+  test(
+    'a Java solution passes the first two steps, and a compile error is reported',
+    { tags: ['release'] },
+    async () => {
+      expect(pointsOf(await graded('log.java', edited(starter('.java'), JAVA)))).toEqual(FIRST_TWO);
+      const { marks } = await graded('log.java', 'class Log {\n  int x = "";\n}');
+      expect(marks[0]?.why[0]).toMatch(/Log\.java:2: error: /);
+    },
+  );
 
-  test('a Java solution may have several files and a spare copy', async () => {
+  test('a Java solution may have several files and a spare copy', { tags: ['release'] }, async () => {
     const source = `${edited(starter('.java'), JAVA)}\nclass User { Helper helper; }\n`;
     const helpers = { 'Helper.java': 'class Helper {}', 'Old.java': source };
     const task = { lab: 'log', file: 'log.java', source, helpers, scenarios: [], seed: SEED, seeds: 1, steps: [1] };
@@ -102,7 +106,7 @@ const GO: Edits = [
 const GO_COMPILER = findTool("install Debian's package golang-go", 'go', 'version');
 
 suite('labs in Go', GO_COMPILER, () => {
-  test('a Go solution passes the first two steps, and a compile error is reported', async () => {
+  test('a Go solution passes the first two steps, and a compile error is reported', { tags: ['release'] }, async () => {
     expect(pointsOf(await graded('log.go', edited(starter('.go'), GO)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.go', 'package main\nfunc main() { x := 1 }');
     expect(marks[0]?.why.join('\n')).toMatch(/log\.go:2:15: x declared/);
@@ -174,7 +178,7 @@ ${PYTHON}`;
   });
 
   suite('labs in Java', JDK, () => {
-    test("a class's compiler can't see the grader's files", { tags: ['release'] }, async () => {
+    test("a class's compiler can't see the grader's files", async () => {
       vi.stubEnv('CLASSPATH', classOf({ 'Private.java': 'class Private {}' }));
       onTestFinished(() => void vi.unstubAllEnvs());
 

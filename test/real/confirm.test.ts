@@ -100,28 +100,36 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     );
   });
 
-  test('a control says so if the bug needs no exact timing', { timeout: 300_000 }, async () => {
+  test('a control says so if the bug needs no exact timing', { tags: ['release'], timeout: 300_000 }, async () => {
     const { out } = await zablab(['confirm', 'bugs/trunc-snapshot-not-fsynced', '--real', 's3'], UNINTERRUPTED);
     expect(out).toContain('I-REC is violated too, as in the model, because this bug needs no exact timing');
   });
 
-  test('a single voter with an observer starts, and the time is that of the whole command', async () => {
-    const stdin = 'name: x\nensemble: { servers: 1, observers: 1 }\nscript: [until: s1 serving]\n';
-    const { out } = await zablab(['confirm', '-', '--real', 's1', '--json'], { ...UNINTERRUPTED, stdin });
-    const { withReal, verdict, attempts, wallMs } = JSON.parse(out) as ConfirmJson;
-    expect([withReal, verdict === 'parted']).toEqual([[], false]);
-    expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
-  });
+  test(
+    'a single voter with an observer starts, and the time is that of the whole command',
+    { tags: ['release'] },
+    async () => {
+      const stdin = 'name: x\nensemble: { servers: 1, observers: 1 }\nscript: [until: s1 serving]\n';
+      const { out } = await zablab(['confirm', '-', '--real', 's1', '--json'], { ...UNINTERRUPTED, stdin });
+      const { withReal, verdict, attempts, wallMs } = JSON.parse(out) as ConfirmJson;
+      expect([withReal, verdict === 'parted']).toEqual([[], false]);
+      expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
+    },
+  );
 
-  test("a different reply is traced to the release's bug, and the real tree is read", { tags: ['release'] }, async () => {
-    const stdin = `name: x
+  test(
+    "a different reply is traced to the release's bug, and the real tree is read",
+    { tags: ['release'] },
+    async () => {
+      const stdin = `name: x
 clients: [{ name: alice, servers: s1 }]
 script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;
-    const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
-    expect(out).toMatch(
-      /^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/,
-    );
-  });
+      const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
+      expect(out).toMatch(
+        /^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/,
+      );
+    },
+  );
 
   test('a class path without a logger is refused as invalid input', async () => {
     const { code, err } = await zablab(['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--jar', jar], UNINTERRUPTED);

@@ -3,7 +3,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { JVM } from '../../conformance/reference.ts';
 import { blocksOf, isAsShown } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
@@ -86,62 +86,73 @@ suite('kazoo', findKazoo(), (python) => {
     expect(replayed.out).toContain('The replay matches the recording.');
   });
 
-  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', async () => {
-    const project = createProject('.none');
-    const folder = join(project, 'app/tests');
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, '__init__.py'), '');
-    writeFileSync(join(folder, 'conftest.py'), 'from .pytest_zablab import *\n');
-    copyFileSync('fixtures/pytest_zablab.py', join(folder, 'pytest_zablab.py'));
-    copyFileSync('test/real/clients/python/sweep_cases.py', join(folder, 'test_cases.py'));
-    const report = await shell(project, `${python} -m pytest -q --strict-markers -p no:cacheprovider`);
-    expect(report).toContain('5 failed, 7 passed, 2 xfailed');
-    expect(report).toContain('PytestWarning: No rerun with a fault reached the end');
-    expect(report.match(/^Untested: expire .* the test's own fault was refused .*session/gm)).toHaveLength(2);
-    expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(5);
-    expect(report).toContain("ValueError: A sweep's options need their names");
-    expect(report).toMatch(
-      /never fired[^]*still running after 2 s[^]*Nothing was swept[^]*2 ended in a connection error[^]*Skipped: 2 reruns/,
-    );
-  });
+  test(
+    'the pytest fixture sweeps tests and reports armed faults, also from a nested package',
+    { tags: ['release'] },
+    async () => {
+      const project = createProject('.none');
+      const folder = join(project, 'app/tests');
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, '__init__.py'), '');
+      writeFileSync(join(folder, 'conftest.py'), 'from .pytest_zablab import *\n');
+      copyFileSync('fixtures/pytest_zablab.py', join(folder, 'pytest_zablab.py'));
+      copyFileSync('test/real/clients/python/sweep_cases.py', join(folder, 'test_cases.py'));
+      const report = await shell(project, `${python} -m pytest -q --strict-markers -p no:cacheprovider`);
+      expect(report).toContain('5 failed, 7 passed, 2 xfailed');
+      expect(report).toContain('PytestWarning: No rerun with a fault reached the end');
+      expect(report.match(/^Untested: expire .* the test's own fault was refused .*session/gm)).toHaveLength(2);
+      expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(5);
+      expect(report).toContain("ValueError: A sweep's options need their names");
+      expect(report).toMatch(
+        /never fired[^]*still running after 2 s[^]*Nothing was swept[^]*2 ended in a connection error[^]*Skipped: 2 reruns/,
+      );
+    },
+  );
 
-  test('the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout', async () => {
-    const project = createProject('.none');
-    copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
-    copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
-    writeFileSync(join(project, 'test_cases.py'), 'from conftest import test_swept\n');
-    const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
-    expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
-  });
+  test(
+    'the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout',
+    { tags: ['release'] },
+    async () => {
+      const project = createProject('.none');
+      copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
+      copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
+      writeFileSync(join(project, 'test_cases.py'), 'from conftest import test_swept\n');
+      const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
+      expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
+    },
+  );
 });
 
-suite('pytest 9', findPytest9(), (python) => {
-  test('a test with subtests gets the verdict that it would get without them', async () => {
-    const project = createProject('.none');
-    copyFileSync('fixtures/pytest_zablab.py', join(project, 'conftest.py'));
-    copyFileSync('test/real/clients/python/subtest_cases.py', join(project, 'test_cases.py'));
-    const report = await shell(project, `'${python}' -m pytest -q -rA -p no:cacheprovider`);
-    expect(report.match(/^FAILED \S+::test_fails_/gm), report).toHaveLength(5);
-    expect(report).toMatch(/^PASSED \S+::test_fault_fires/m);
-    expect(report.match(/^SUBFAILED/gm)).toHaveLength(1);
+// The tag is outside the suite, so that CI doesn't need pytest 9.
+describe('subtests', { tags: ['release'] }, () => {
+  suite('pytest 9', findPytest9(), (python) => {
+    test('a test with subtests gets the verdict that it would get without them', async () => {
+      const project = createProject('.none');
+      copyFileSync('fixtures/pytest_zablab.py', join(project, 'conftest.py'));
+      copyFileSync('test/real/clients/python/subtest_cases.py', join(project, 'test_cases.py'));
+      const report = await shell(project, `'${python}' -m pytest -q -rA -p no:cacheprovider`);
+      expect(report.match(/^FAILED \S+::test_fails_/gm), report).toHaveLength(5);
+      expect(report).toMatch(/^PASSED \S+::test_fault_fires/m);
+      expect(report.match(/^SUBFAILED/gm)).toHaveLength(1);
 
-    // With CI set, pytest repeats each message in full in its summary.
-    const details = report.slice(0, report.indexOf('short test summary info'));
-    const causes = [...details.matchAll(/^ {2}At w's create (\S+), which fails the subtest \[(.*)\]:$/gm)];
-    expect(causes.map(([, path, subtest]) => `${path} ${subtest}`).toSorted()).toEqual([
-      "/a/n outer > path='/a'",
-      "/b/n outer > path='/b'",
-      '/n attempt=1',
-      '/n creates once',
-    ]);
+      // With CI set, pytest repeats each message in full in its summary.
+      const details = report.slice(0, report.indexOf('short test summary info'));
+      const causes = [...details.matchAll(/^ {2}At w's create (\S+), which fails the subtest \[(.*)\]:$/gm)];
+      expect(causes.map(([, path, subtest]) => `${path} ${subtest}`).toSorted()).toEqual([
+        "/a/n outer > path='/a'",
+        "/b/n outer > path='/b'",
+        '/n attempt=1',
+        '/n creates once',
+      ]);
 
-    expect(details).toMatch(
-      /::test_skips_because_of_the_fault -*\nSwept .*: 1 passed, 1 untested\nUntested: .* subtests was skipped\n/,
-    );
+      expect(details).toMatch(
+        /::test_skips_because_of_the_fault -*\nSwept .*: 1 passed, 1 untested\nUntested: .* subtests was skipped\n/,
+      );
 
-    expect(details).toMatch(/::test_skips_without_a_fault -*\nSwept .*: \d+ passed\n/);
-    expect(details.match(/^The sweep didn't start/gm)).toHaveLength(1);
-    expect(readdirSync(join(project, 'zablab-recordings'))).toContain('test_cases-test_fails_without_a_fault.ndjson');
+      expect(details).toMatch(/::test_skips_without_a_fault -*\nSwept .*: \d+ passed\n/);
+      expect(details.match(/^The sweep didn't start/gm)).toHaveLength(1);
+      expect(readdirSync(join(project, 'zablab-recordings'))).toContain('test_cases-test_fails_without_a_fault.ndjson');
+    });
   });
 });
 
@@ -166,7 +177,7 @@ suite('Curator', findCurator(), () => {
     },
   );
 
-  test("a sweep's failed rerun fails alone too, until the bug is fixed", async () => {
+  test("a sweep's failed rerun fails alone too, until the bug is fixed", { tags: ['release'] }, async () => {
     const project = createProject('.none');
     const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map(
       (file) => `'${resolve(file)}'`,

@@ -74,12 +74,13 @@ async function expectNoWarnings(command: string, args: readonly string[], queues
 }
 
 suite('kazoo', findKazoo(), (python) => {
-  test("kazoo's recipes get no warnings", () =>
+  test("kazoo's recipes get no warnings", { tags: ['release'] }, () =>
     expectNoWarnings(
       python,
       ['test/real/clients/python/recipes.py'],
       ['/lock', '/shared', '/semaphore', '/election', '/party'],
-    ));
+    ),
+  );
 });
 
 suite('Curator', findCurator(), (jars) => {

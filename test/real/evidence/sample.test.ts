@@ -18,9 +18,9 @@ async function repeatTrial(id: string): Promise<void> {
 }
 
 suite('real server among simulated ones', findReference(), () => {
-  test("a scenario's saved verdict holds", () => repeatTrial('ZOOKEEPER-4466'));
+  test("a scenario's saved verdict holds", { tags: ['release'] }, () => repeatTrial('ZOOKEEPER-4466'));
 
   suite('kazoo', findKazoo(), () => {
-    test("a script's saved verdict holds", () => repeatTrial('ZOOKEEPER-4655'));
+    test("a script's saved verdict holds", { tags: ['release'] }, () => repeatTrial('ZOOKEEPER-4655'));
   });
 });

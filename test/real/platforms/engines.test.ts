@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { readLink } from '../../../src/cli/io/link.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
@@ -115,7 +115,8 @@ function expectSameInEveryEngine(what: string, result: unknown): void {
 
 let huntInNode: ReturnType<typeof zablab> | undefined;
 
-for (const [name, start, tool] of ENGINES) {
+// The tag is outside the suites, so that CI doesn't need their browsers.
+describe.for(ENGINES)('engine %#', { tags: ['release'] }, ([name, start, tool]) => {
   suite(name, tool, (executable) => {
     beforeAll(async () => {
       host = await serveFolder(watchedPage());
@@ -136,13 +137,13 @@ for (const [name, start, tool] of ENGINES) {
       host.close();
     });
 
-    test('an application has the same hash as in Node', { tags: ['release'] }, async () => {
+    test('an application has the same hash as in Node', async () => {
       const { events, traceHash } = JSON.parse((await zablab(['run', 'apps/master-failover', '--json'])).out);
       await open(`#s=apps/master-failover&e=${events}`);
       expect(await hashAt(events)).toBe(traceHash);
     });
 
-    test('one press in a lesson sends one write', { tags: ['release'] }, async () => {
+    test('one press in a lesson sends one write', async () => {
       await open('#s=lessons/02-one-two-done');
       await click(/^Send Alice’s write/);
       await shown(/This write is zxid 1\.4/);
@@ -169,7 +170,7 @@ for (const [name, start, tool] of ENGINES) {
       expect(await hashAt(event)).toBe(hash);
     });
 
-    test("a lab's starter is graded, and fails in the same run", { tags: ['release'] }, async () => {
+    test("a lab's starter is graded, and fails in the same run", async () => {
       await open('#labs=vote');
       await click(/^Grade/);
       expect(await shown(/\d+ of 100 points/)).toBe('0 of 100 points');
@@ -183,7 +184,7 @@ for (const [name, start, tool] of ENGINES) {
       expectSameInEveryEngine('lab', (await readLink(fragment)).link.hash);
     });
 
-    test('a hunt finds and minimizes the same run as in Node', { tags: ['release'] }, async () => {
+    test('a hunt finds and minimizes the same run as in Node', async () => {
       await open('#hunt');
       await click(/^Remove ZOOKEEPER/);
       await click(/^/, '.hunt-field [role=combobox]');
@@ -206,4 +207,4 @@ for (const [name, start, tool] of ENGINES) {
       );
     });
   });
-}
+});
