@@ -10,15 +10,6 @@ import { driveLoad } from '../../../src/cli/bench/wire-load.ts';
 import { memoryTerminal, runInTerminal, zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
-test('bench --json prints the figures of one part in the documented shape', { tags: ['release'] }, async () => {
-  const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
-  expect({ code, err }).toEqual({ code: 0, err: '' });
-  const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
-  expect({ quick, complete }).toEqual({ quick: true, complete: true });
-  expect(figures.map(({ id }) => id)).toContain('znode-bytes');
-  expect(figures.map(({ id }) => id)).not.toContain('lock-test');
-});
-
 test('bench --quick --json prints every figure in the documented shape', { tags: ['release'] }, async () => {
   const { code, out, err } = await zablab(['bench', '--quick', '--json']);
   expect({ code, err }).toEqual({ code: 0, err: '' });
@@ -69,7 +60,17 @@ test('the help and the first line of a whole benchmark say how long it takes', a
 
 test('--results collects the parts of one measurement, and refuses to mix in another', async () => {
   const file = join(newFolder(), 'speed.json');
-  for (const part of ['library', 'scale', 'library']) await zablab(['bench', part, '--quick', '--results', file]);
+  const measure = async (part: string): Promise<string[]> => {
+    const { code, out, err } = await zablab(['bench', part, '--quick', '--json', '--results', file]);
+    const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
+    expect({ code, err, quick, complete }).toEqual({ code: 0, err: '', quick: true, complete: true });
+    return figures.map(({ id }) => id);
+  };
+
+  expect(await measure('library')).not.toContain('znode-bytes');
+  expect(await measure('scale')).not.toContain('lock-test');
+  await measure('library');
+
   const saved = benchJson.parse(JSON.parse(readFileSync(file, 'utf8')));
   expect(saved.figures.map(({ id }) => id).filter((id) => ['znode-bytes', 'lock-test'].includes(id))).toEqual([
     'znode-bytes',

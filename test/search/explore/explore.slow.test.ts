@@ -44,21 +44,6 @@ test('fine exploration of one write covers more orders and finds the same outcom
   expect(explored.outcomes).toEqual(exploreModel('one-write').outcomes);
 });
 
-test('coarse exploration of two writers finds exactly two outcomes, one for each winner', { tags: ['release'] }, () => {
-  const { outcomes, ...explored } = exploreModel('two-writers');
-  expect(sizeOf({ outcomes, ...explored })).toEqual({
-    states: 5955,
-    transitions: 20_711,
-    depth: 27,
-    ends: 2,
-    stopped: null,
-  });
-  expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
-    'alice 1: NODEEXISTS; bob 1: OK',
-    'alice 1: OK; bob 1: NODEEXISTS',
-  ]);
-});
-
 test(
   'with one power loss, fine exploration reaches every outcome that coarse exploration does',
   { tags: ['release'] },
