@@ -8,6 +8,7 @@ import { exploreJson } from '../../../src/cli/explain/explore-json.ts';
 import { readLink } from '../../../src/cli/io/link.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { repeats } from '../../support/sample.ts';
 
 const SETUP = [{ until: 'all serving' }, { alice: 'create /x old' }, { bob: 'sync /' }, { wait: '10ms' }];
 const BOB_ON_LEADER = [{ move: { client: 'bob', to: 's3' } }, { until: 'bob is connected to s3' }, { wait: '10ms' }];
@@ -91,7 +92,8 @@ test.for([
     const { replies } = await list(question(name === 'crash' ? race : [fault, ...race], bounds));
     const seen = new Set<string>();
 
-    for (let seed = 1; seed <= 1000; seed++) {
+    // Any 40 consecutive seeds try every delay of the fault.
+    for (let seed = 1; seed <= repeats(1000, 40); seed++) {
       const write = [
         { alice: 'set /x new', async: true },
         { wait: `${(seed * 7) % 40}ms` },

@@ -7,7 +7,7 @@ import { explainJson } from '../../../src/cli/explain/explain-json.ts';
 import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
-import { newFolder } from '../../support/folder.ts';
+import { newFolder, savedAs } from '../../support/folder.ts';
 import { runNode } from '../../support/node-process.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
@@ -16,6 +16,8 @@ const jsonOf = async (...flags: string[]): Promise<HuntJson> =>
 const printed = (command: string, out: string): string[] =>
   new RegExp(`^ {2}zablab (${command} .*)`, 'm').exec(out)![1]!.split(' ');
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+const smallScenario = (): string => savedAs('small.yaml', 'name: Small\nensemble: { servers: 1 }\nclients: [alice]\n');
 
 function bugFlags(code: string): string[] {
   const file = join(newFolder(), 'mine.mjs');
@@ -34,7 +36,7 @@ test(
     );
 
     const out = newFolder();
-    const shown = await hunt('--against', folder, '--runs', '1', '--out', out);
+    const shown = await hunt(smallScenario(), '--against', folder, '--runs', '1', '--out', out);
     expect(shown.code).toBe(0);
     expect(shown.out).toMatch(/With your change .* with \S*numChildren 0\n {2}Without it .* with \S*numChildren 1\n/);
 
@@ -55,7 +57,7 @@ test(
     expect(await zablab(['run', out])).toMatchObject({ code: 0, err: '' });
 
     // Without the other checkout, a resumed hunt can only keep the run.
-    expect((await jsonOf('--runs', '2', '--out', out, '--resume')).changedRun).toEqual(changedRun);
+    expect((await jsonOf(smallScenario(), '--runs', '2', '--out', out, '--resume')).changedRun).toEqual(changedRun);
 
     rmSync(join(folder, 'dist/cli/probe.js'));
     expect(await hunt('--against', folder, '--runs', '1')).toMatchObject({

@@ -7,7 +7,7 @@ import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
 import { tenthsText } from '../../../src/text/time.ts';
 import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
-import { newFolder } from '../../support/folder.ts';
+import { newFolder, savedAs } from '../../support/folder.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
 const jsonOf = async (...flags: string[]): Promise<HuntJson> =>
@@ -97,8 +97,10 @@ test("runs that were saved without counts don't pass for runs without an effect"
 
 test('the closing line gives the whole time', { tags: ['release'] }, async () => {
   const folder = newFolder();
-  const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
-  const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
+  const small = savedAs('small.yaml', 'name: Small\nensemble: { servers: 1 }\nclients: [alice]\n');
+  const { out } = await hunt(small, '--bug', 'ephemerals-not-deleted', '--runs', '9', '--out', folder);
+  const { found, wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
+  expect(found).toMatchObject([{ shrunk: true }]);
   expect(wallMsTotal).toBeGreaterThan(wallMs);
   expect(out).toContain(`events in ${tenthsText(wallMsTotal * 1000)}\n`);
 });

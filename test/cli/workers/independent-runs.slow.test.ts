@@ -8,7 +8,7 @@ import { runWithTimeout } from '../../../src/cli/workers/watchdog.ts';
 import { loadFueledSandbox } from '../../../src/lab/sandbox/fueled-sandbox.ts';
 import { makeSeedRunner } from '../../../src/search/hunt/campaign.ts';
 import { memoryTerminal } from '../../support/command-line.ts';
-import { sampleOf } from '../../support/sample.ts';
+import { repeats, sampleOf } from '../../support/sample.ts';
 
 const OWN_RULE = `mutations: mine
 code:
@@ -24,7 +24,8 @@ test("a rule's earlier calls don't use up the steps of later ones", async () => 
     'export const echo = (n) => { for (let i = 0; i < 450000; i++); return n; };',
     'mine.ts',
   );
-  const numbers = Array.from({ length: 250 }, (_, n) => n);
+  // It takes 75 of these calls to burn all the fuel that one call gets.
+  const numbers = Array.from({ length: repeats(250, 80) }, (_, n) => n);
   expect(numbers.map((n) => code.call('echo', [n]))).toEqual(numbers);
 });
 

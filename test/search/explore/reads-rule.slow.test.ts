@@ -60,7 +60,8 @@ function expectRuleHolds(requests: readonly string[]): void {
 
 test('both followers can stay two writes behind for several reads', { tags: ['release'] }, () => {
   const reads = ['bob get /a', 'carol get /a'];
-  expectRuleHolds(['alice set /a', 'alice set /a', 'alice set /a', ...reads, ...reads]);
+  const writes = Array.from({ length: repeats(3, 2) }, () => 'alice set /a');
+  expectRuleHolds([...writes, ...reads, ...reads]);
 });
 
 test('an exploration of generated requests has exactly the answers of the rule', async () => {

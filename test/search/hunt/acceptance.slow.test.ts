@@ -14,6 +14,7 @@ import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { ACCEPTED, RARE_STATE_NAMES } from '../../../src/search/hunt/rare-states.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
 import { currentShrinkResult } from '../../../src/search/shrink/shrink.ts';
+import { makeFixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import { HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { runToEnd } from '../../../src/simulation/result.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
@@ -89,14 +90,15 @@ test('a lock that hangs is a counterexample that replays and shrinks', { tags: [
     BUG_FREE_DECISIONS,
   );
 
-  const find = firstFind({ mutations: [id] }, 20);
+  const ensemble = IS_SOAK ? null : makeFixedEnsemble(1);
+  const find = firstFind({ mutations: [id], ensemble }, 20);
   expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
   expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({
     ok: true,
     violation: { id: 'I-WORK' },
   });
 
-  const shrinker = startCounterexampleShrinker(find, FIXED);
+  const shrinker = startCounterexampleShrinker(find, { ...FIXED, ensemble });
   if (shrinker === null) throw new Error('the counterexample violates nothing');
 
   while (shrinker.passes.next().done !== true);

@@ -57,12 +57,13 @@ test("runs that crash are reported, and don't end the search", { tags: ['release
   );
 
   const ensemble = fixedEnsembleOf(parseScenario('name: Three servers\nclients: [a]\n', 'three'));
+  const most = repeats(900, 3);
   let asked = 0;
   const runs = [
-    ...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0),
+    ...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked > most),
   ];
   expect([runs, asked]).toEqual([
-    Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })),
-    900,
+    Array.from({ length: 201 + most }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })),
+    Math.min(900, most + 1),
   ]);
 });

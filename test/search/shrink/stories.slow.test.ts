@@ -111,7 +111,9 @@ test(
   () => {
     const losesNoWrite = (repro: string): boolean =>
       prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
-    const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
+    // Seed 61 is the first with such a run.
+    const seeds = SEEDS.filter((seed) => seed >= 61);
+    const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), seeds, losesNoWrite);
     expect(open.shrinking.checked.losesWrite).toBe(true);
   },
 );

@@ -101,16 +101,18 @@ test.for([1, 2, 5])("lasting runs of a user's %i voters violate nothing", (voter
   expect(runs.flatMap(({ find }) => find ?? [])).toEqual([]);
 });
 
+/** This seed's lasting run closes an oversized session, and is shorter than the others that do. */
+const OVERSIZED_CLOSE = '--bug ZOOKEEPER-4306 --seed 41';
+
 test(
   "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
   { tags: ['release'] },
   async () => {
-    const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
+    const { strategy, found } = JSON.parse((await hunt(`${OVERSIZED_CLOSE} --no-shrink --json`)).out);
     expect(strategy).toBe('thorough');
     expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
 
-    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
-    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
+    expect((await hunt(`${OVERSIZED_CLOSE} --no-shrink --strategy varied`)).code).toBe(0);
   },
 );
 
@@ -123,7 +125,7 @@ test(
   { tags: ['release'] },
   async () => {
     const out = newFolder();
-    const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;
+    const [found] = JSON.parse((await hunt(`${OVERSIZED_CLOSE} --json --out`, out)).out).found;
     expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
     expect(found.deviations).toBeLessThan(10);
 

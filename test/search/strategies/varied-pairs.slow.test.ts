@@ -8,9 +8,9 @@ import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn
 import { OPERATION_NAMES } from '../../../src/search/strategies/generated-operations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
+import { IS_SOAK, repeats } from '../../support/sample.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
-const SEEDS = 2000;
 /** Only `lasting` draws dns. */
 const VARIED_FAULTS: string[] = DRAWN_FAULTS.filter((verb) => verb !== 'dns');
 const REQUESTS = [...OPERATION_NAMES, 'recipe'];
@@ -70,10 +70,20 @@ test('a few varied seeds bring many pairs together, and draw only the listed fau
   expect(unlisted).toEqual([]);
 });
 
+/** Early seeds draw everything but `network`. */
+const COMMON = [...VARIED_SETTINGS, ...REQUESTS, ...VARIED_FAULTS].filter((each) => each !== 'network');
+
 test(
-  `every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`,
+  'every pair of a setting, a kind of request, and a kind of fault meets within 2000 seeds, and most do early',
   { tags: ['release'] },
   () => {
-    expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
+    const { missing, unlisted } = findGaps(repeats(2000, PLAIN_SEEDS + 80));
+    const met = PAIRS.filter((pair) => !missing.includes(pair));
+    const paired = new Set(met.flatMap((pair) => pair.split(' + ')));
+
+    expect(unlisted).toEqual([]);
+    expect(COMMON.filter((each) => !paired.has(each))).toEqual([]);
+    expect(met.length).toBeGreaterThan(0.8 * PAIRS.length);
+    if (IS_SOAK) expect(missing).toEqual([]);
   },
 );
