@@ -9,7 +9,7 @@ import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { newFolder } from '../support/folder.ts';
 import { unpackPackage } from '../support/package.ts';
-import { IS_SOAK, sampleWhere } from '../support/sample.ts';
+import { IS_SOAK } from '../support/sample.ts';
 import { deadLinks } from '../tidy/pages.ts';
 import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 
@@ -69,25 +69,13 @@ const GUIDES = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;
 const CONTENTS = GUIDES + readFileSync('docs/reference.md', 'utf8').replaceAll('](', '](docs/');
 const IN_READING_ORDER = PAGES.toSorted((a, b) => CONTENTS.indexOf(`(${a})`) - CONTENTS.indexOf(`(${b})`));
 
-/** These hunt, explore, grade, or run experiments at full size, which is most of this file's cost. */
-const COSTLY_PAGES = [
-  'applications',
-  'distributed-hunts',
-  'experiments',
-  'grading',
-  'hunting',
-  'labs',
-  'library',
-  'own-bugs',
-  'own-labs',
-  'reference/explore',
-  'reference/hunts',
-];
-
-const FOLLOWED_PAGES = sampleWhere(
-  IN_READING_ORDER.filter((page) => blocksOf(page).some(({ language }) => language === 'console')),
-  (page) => !COSTLY_PAGES.some((name) => page === `docs/${name}.md`),
+const PAGES_WITH_COMMANDS = IN_READING_ORDER.filter((page) =>
+  blocksOf(page).some(({ language }) => language === 'console'),
 );
+
+/** Each command starts a process, so CI follows only the pages that a new user reads first. */
+const FIRST_PAGES = ['README.md', 'docs/installation.md', 'docs/tutorial.md'];
+const LATER_PAGES = PAGES_WITH_COMMANDS.filter((page) => !FIRST_PAGES.includes(page));
 
 function saveFile({ code, file }: Block): void {
   if (file === null) return;
@@ -95,17 +83,13 @@ function saveFile({ code, file }: Block): void {
   writeFileSync(join(project, file), code);
 }
 
-test.for(FOLLOWED_PAGES)('the commands in %s print what the page shows', (page) => {
+function followPage(page: string): void {
   // No later command uses the copy of Zablab that `lab start` packs, and reduced-copy.slow.test.ts tests it in CI.
   if (!IS_SOAK) skipPacking();
 
-  // The pages since the previous test ran no commands, but their files could get in this page's way.
+  // The earlier pages' tests may have been skipped, but their files could get in this page's way.
   const earlier = IN_READING_ORDER.slice(0, IN_READING_ORDER.indexOf(page));
-  earlier
-    .slice(earlier.findLastIndex((each) => FOLLOWED_PAGES.includes(each)) + 1)
-    .flatMap(blocksOf)
-    .forEach(saveFile);
-
+  earlier.flatMap(blocksOf).forEach(saveFile);
   [...earlier, page].flatMap(listInstalledPackages).forEach(install);
 
   const cwd = project;
@@ -131,4 +115,7 @@ test.for(FOLLOWED_PAGES)('the commands in %s print what the page shows', (page) 
         .toBe(true);
     }
   }
-});
+}
+
+test.for(FIRST_PAGES)('the commands in %s print what the page shows', followPage);
+test.for(LATER_PAGES)('the commands in %s print what the page shows', { tags: ['release'] }, followPage);
