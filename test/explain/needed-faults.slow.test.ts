@@ -3,6 +3,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
+import { repeats } from '../support/sample.ts';
 
 async function explain(head: string, script: readonly string[]) {
   const stdin = `${head}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`;
@@ -50,7 +51,7 @@ test('the steps of a generated loss name each needed fault, and follow the write
 
       expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
     }),
-    { numRuns: 60, endOnFailure: true },
+    { numRuns: repeats(60, 4), endOnFailure: true },
   );
 });
 

@@ -17,7 +17,7 @@ test.each([
   // A server without data would get a snapshot, and that step brings the fault back with a mark.
   'bob: sync /, wait: 1s, stop: s1, wait: 1s, start: s1, until: all serving',
 ])('a cleared fault and its repair are left out: %s', async (harmless) => {
-  const script = `until: all serving, ${harmless}, bob: create /invoice, wait: 1s, power-loss: all, start: all, wait: 5s`;
+  const script = `until: all serving, ${harmless}, bob: create /invoice, wait: 1s, power-loss: all, start: all, wait: 1s`;
   const out = await explain(
     `name: t\nensemble: { forceSync: false }\nclients: [{ name: bob, servers: s3 }]\nscript: [${script}]`,
   );

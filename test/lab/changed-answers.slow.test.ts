@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest';
 import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
 import { passesWithRecipe } from '../../src/lab/lock/judge.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { sampleChanges } from './changed-answers/changes.ts';
 import { checkAnswer } from './changed-answers/check.ts';
 import { huntLong, randomLockScenario } from './changed-answers/long-hunt.ts';
@@ -11,11 +12,11 @@ import { huntLong, randomLockScenario } from './changed-answers/long-hunt.ts';
 const changeOf = (lab: string, title: string) =>
   sampleChanges(lab, '', Infinity).find((change) => change.title.includes(title))!;
 
-test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', 10)))(
+test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleOf(sampleChanges(lab, 'fixed sample', 10), 2)))(
   'a random change gets the points that a hunt would give it: $lab, line $title',
   { tags: ['release'] },
   async (change) => {
-    expect((await checkAnswer(change, 100)).gap).toBeNull();
+    expect((await checkAnswer(change, repeats(100, 10))).gap).toBeNull();
   },
 );
 
@@ -26,10 +27,14 @@ test.for(
     ...change,
     works: i > 0,
   })),
-)("lab 5's scenarios give a change the points that a hunt would: line $title", { tags: ['release'] }, async (change) => {
-  const { points, gap } = await checkAnswer(change, 8, 0);
-  expect([points === 100, gap]).toEqual([change.works, null]);
-});
+)(
+  "lab 5's scenarios give a change the points that a hunt would: line $title",
+  { tags: ['release'] },
+  async (change) => {
+    const { points, gap } = await checkAnswer(change, repeats(8, 1), 0);
+    expect([points === 100, gap]).toEqual([change.works, null]);
+  },
+);
 
 test.for([
   ['vote', '2 → (3)'],

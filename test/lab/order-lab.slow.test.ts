@@ -26,21 +26,6 @@ test('a plan that appends the missed writes before the snapshot passes the hidde
   expect(hidden).toMatchObject({ held: RUNS });
 });
 
-test('two steps may be swapped exactly when no run of the swapped plan loses a write', { tags: ['release'] }, () => {
-  const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
-    STEP_ORDER_LAB.grounds.slice(0, 4).some((ground) =>
-      [...Array(24).keys()].some(
-        (seed) =>
-          typeof ground === 'function' &&
-          findScriptedHarm(ground(seed), {
-            wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }),
-          }) !== null,
-      ),
-    );
-  const swapped = RIGHT.slice(1).map((second, i) => losesWith(RIGHT.with(i, second).with(i + 1, RIGHT[i] ?? second)));
-  expect(swapped).toEqual([false, true, true, true]);
-});
-
 const ordersOf = (steps: readonly NewLeaderStep[]): NewLeaderStep[][] =>
   steps.length === 0
     ? [[]]

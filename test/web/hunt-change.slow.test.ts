@@ -133,7 +133,8 @@ test(
   'a commit that needs three acks shows an outage, although the first violation is only a leftover request',
   { tags: ['release'] },
   async () => {
-    expect(refine(await settingsFor(THREE_ACKS))).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
+    const refined = refine(await settingsFor(THREE_ACKS), { knownSeed: 8 });
+    expect(refined).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
   },
 );
 

@@ -59,12 +59,13 @@ const NAMES = [
   MORE_RECIPES,
 ];
 
-const LESSONS = new Map(NAMES.map((name) => [name, playLesson(name)]));
-const STEPS = [...LESSONS.values()].flat();
-const step = (lesson: string, number: number) => LESSONS.get(lesson)![number - 1]!;
+const played = new Map<string, ReturnType<typeof playLesson>>();
+const stepsOf = (lesson: string) => played.getOrInsertComputed(lesson, () => playLesson(lesson));
+const allSteps = () => NAMES.flatMap(stepsOf);
+const step = (lesson: string, number: number) => stepsOf(lesson)[number - 1]!;
 
 test('no step begins with the marks of an earlier step or of its setup', () => {
-  const marks = STEPS.flatMap(({ before: { rows, ties } }) => [
+  const marks = allSteps().flatMap(({ before: { rows, ties } }) => [
     ...rows.filter((row) => row.kind === 'deleted' || (row.kind === 'znode' && row.isFresh)),
     ...ties.filter(({ kind }) => ['step', 'wrote', 'refused'].includes(kind)),
   ]);
@@ -98,13 +99,15 @@ test('what would answer a question is held back', () => {
 });
 
 test('no question opens with an old copy of the reply that answers it', () => {
-  const repeated = STEPS.filter(({ before }) => before.beat.ask !== null).flatMap(({ before, after }) => {
-    const last = after.replies.at(-1);
-    const outcome = (answer: string): string => answer.replace(/ in .* ms/, '');
-    return before.replies.filter(
-      ({ heading, answer }) => heading === last?.heading && outcome(answer) === outcome(last.answer),
-    );
-  });
+  const repeated = allSteps()
+    .filter(({ before }) => before.beat.ask !== null)
+    .flatMap(({ before, after }) => {
+      const last = after.replies.at(-1);
+      const outcome = (answer: string): string => answer.replace(/ in .* ms/, '');
+      return before.replies.filter(
+        ({ heading, answer }) => heading === last?.heading && outcome(answer) === outcome(last.answer),
+      );
+    });
   expect(repeated).toEqual([]);
 });
 
@@ -128,7 +131,9 @@ test('only a silent session counts down, and not during a question', () => {
 
 test('no question comes with a console', () => {
   expect(
-    STEPS.map(({ before }) => before.beat).filter(({ ask, panes }) => ask !== null && panes.includes('console')),
+    allSteps()
+      .map(({ before }) => before.beat)
+      .filter(({ ask, panes }) => ask !== null && panes.includes('console')),
   ).toEqual([]);
 });
 
@@ -166,6 +171,6 @@ test.for(CLIENT_PITFALLS)('no step of the pitfall %s has more replies than its p
 });
 
 test('a challenge opens without the replies from before it', () => {
-  const challenges = playLesson('09-a-flag-that-flies-once').filter(({ before }) => before.beat.isGoal);
+  const challenges = stepsOf('09-a-flag-that-flies-once').filter(({ before }) => before.beat.isGoal);
   expect(challenges.map(({ before }) => before.replies)).toEqual([[]]);
 });

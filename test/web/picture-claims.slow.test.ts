@@ -127,29 +127,25 @@ let played: ReturnType<typeof play>[] | undefined;
 const runs = () => (played ??= Array.from({ length: repeats(60, 10) }, (_, seed) => play(seed)));
 const pathOf = (txn: Txn): string | undefined => (bodyOf(txn) as { path?: string }).path;
 
-test(
-  'Next rests where its animation ends, before the next step, and the branch goes no further',
-  { tags: ['release'] },
-  () => {
-    const wrong = runs().flatMap(({ seed, rests, session }) => [
-      ...(session.bug === null ? [] : [session.bug]),
-      ...rests.flatMap(({ frame: { cursor, live }, course, head }) => {
-        const times = Array.from({ length: 26 }, (_, i) => timeOnCourse(course, (i * COURSE_MAX_MS) / 24));
-        const moving = times.filter((time) => time !== null);
-        const isRight =
-          head === cursor.event &&
-          times.at(-1) === null &&
-          moving.every((time, i) => time < cursor.time && time >= (moving[i - 1] ?? 0)) &&
-          course.end.event === cursor.event &&
-          course.end.time === cursor.time &&
-          course.step.event === live.progress.current?.event;
-        return isRight ? [] : { seed, cursor, head, course };
-      }),
-    ]);
-    expect(wrong).toEqual([]);
-    expect(runs().flatMap(({ rests }) => rests).length).toBeGreaterThan(120);
-  },
-);
+test('Next rests where its animation ends, before the next step, and the branch goes no further', () => {
+  const wrong = runs().flatMap(({ seed, rests, session }) => [
+    ...(session.bug === null ? [] : [session.bug]),
+    ...rests.flatMap(({ frame: { cursor, live }, course, head }) => {
+      const times = Array.from({ length: 26 }, (_, i) => timeOnCourse(course, (i * COURSE_MAX_MS) / 24));
+      const moving = times.filter((time) => time !== null);
+      const isRight =
+        head === cursor.event &&
+        times.at(-1) === null &&
+        moving.every((time, i) => time < cursor.time && time >= (moving[i - 1] ?? 0)) &&
+        course.end.event === cursor.event &&
+        course.end.time === cursor.time &&
+        course.step.event === live.progress.current?.event;
+      return isRight ? [] : { seed, cursor, head, course };
+    }),
+  ]);
+  expect(wrong).toEqual([]);
+  expect(runs().flatMap(({ rests }) => rests).length).toBeGreaterThan(120);
+});
 
 test('a step that sends a message rests with it in flight, unless another step comes first', () => {
   const types = {
