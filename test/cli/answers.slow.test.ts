@@ -120,7 +120,7 @@ test('serve opens with its addresses, and serve --check --quiet prints only the 
 let listed: Promise<string> | undefined;
 const listCounts = (): Promise<string> => (listed ??= shown('list', 100));
 
-test('list --quiet prints one name per line', async () => {
+test('list --quiet prints one name per line', { tags: ['release'] }, async () => {
   const counts = await listCounts();
   for (const kind of ['verbs', 'presets', 'invariants', 'rules', 'settings']) {
     const names = (await zablab(['list', kind, '--quiet'])).out.match(/^\S+$/gm);

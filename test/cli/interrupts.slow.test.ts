@@ -90,6 +90,7 @@ const SIGNALED = Object.entries(LONG).map(
 
 test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   '%s stops on %s and leaves no process or temporary file',
+  { tags: ['release'] },
   async ([, signal, argv], { expect, onTestFinished }) => {
     const temporary = newFolder();
     const child = startNode([LAUNCHER, ...argv], {
@@ -113,7 +114,7 @@ test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   },
 );
 
-test("Ctrl-C doesn't wait for a benchmark's measurement to end", async ({ onTestFinished }) => {
+test("Ctrl-C doesn't wait for a benchmark's measurement to end", { tags: ['release'] }, async ({ onTestFinished }) => {
   const child = startNode([LAUNCHER, 'bench', '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const ended = Promise.all([text(child.stdout), once(child, 'exit')]);

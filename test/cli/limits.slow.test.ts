@@ -73,6 +73,7 @@ test('--max-size sets that limit', async () => {
 // CI tries one command that makes a single run, and one that hunts.
 test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script --runs 1'], 3))(
   '%s stops with a message when it fills the heap',
+  { tags: ['release'] },
   async (command) => {
     const workload = 'workload: { clients: app, do: set / $n, size: 900KB, outstanding: 10 }';
     const { code, err } = await capped(command.split(' '), [

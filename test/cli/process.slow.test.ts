@@ -90,7 +90,7 @@ test('Ctrl-C stops a run with partial results and exit code 130', async () => {
   expect(out).toMatch(/\nINTERRUPTED  .*, trace [0-9a-f]{16}\nTo rerun: zablab run .*\n$/);
 });
 
-test('Ctrl-C kills a command that cannot check for interrupts', async () => {
+test('Ctrl-C kills a command that cannot check for interrupts', { tags: ['release'] }, async () => {
   const child = startNode([launcher, 'explain', endless, '--bug', 'take-when-read']);
   onTestFinished(() => void child.kill('SIGKILL'));
   // It prints nothing before its answer. On a slow machine the signal may come during startup, which ends it too.

@@ -38,6 +38,7 @@ function builds(root: string): boolean {
 
 test.for(['src/a.ts', 'scripts/vite-plugins.ts', 'vite.config.ts', 'tsconfig.json'])(
   'a change to %s causes one rebuild',
+  { tags: ['release'] },
   (input) => {
     const root = newCheckout();
     expect([builds(root), builds(root)]).toEqual([true, false]);
@@ -48,6 +49,7 @@ test.for(['src/a.ts', 'scripts/vite-plugins.ts', 'vite.config.ts', 'tsconfig.jso
 
 test.for(['src/a.ts', 'web/a.tsx', 'docs/a.md', 'scenarios/a.yaml'])(
   'npm start builds only the web UI, and again only after %s changes',
+  { tags: ['release'] },
   (input) => {
     const root = newCheckout();
     const code = "import('./scripts/ready.mjs').then(({ readyWebUi }) => readyWebUi())";

@@ -46,13 +46,17 @@ test.for([
 test.for([
   ['run --seeds 1..2 --jobs 1', 'own.yaml:5:5: `commits` threw'],
   ['hunt --runs 1 --jobs 1', 'scenario:5:5: `commits` threw'],
-] as const)('`%s` reports an error in a worker at its line of the scenario', ([line, message]) => {
-  const text =
-    'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
-  const cwd = newFolder();
-  writeFileSync(join(cwd, 'own.yaml'), text);
-  const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
+] as const)(
+  '`%s` reports an error in a worker at its line of the scenario',
+  { tags: ['release'] },
+  ([line, message]) => {
+    const text =
+      'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
+    const cwd = newFolder();
+    writeFileSync(join(cwd, 'own.yaml'), text);
+    const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
 
-  // Several runs exit with 3 if any of them throws, even in the scenario's own code.
-  expect(runNode(argv, { cwd, expectsCrash: line.startsWith('run') }).stdout).toContain(message);
-});
+    // Several runs exit with 3 if any of them throws, even in the scenario's own code.
+    expect(runNode(argv, { cwd, expectsCrash: line.startsWith('run') }).stdout).toContain(message);
+  },
+);

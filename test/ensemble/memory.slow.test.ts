@@ -56,7 +56,7 @@ function costs(of: (writes: number) => Load): HeapSize[] {
   });
 }
 
-test('all servers share one copy of a znode and its transaction', () => {
+test('all servers share one copy of a znode and its transaction', { tags: ['release'] }, () => {
   for (const servers of [3, 5]) {
     for (const { objects } of costs((writes) => ({ servers, znodes: writes, writes }))) expect(objects).toBeLessThan(4);
   }
@@ -69,7 +69,7 @@ test("all logs share one copy of a write's transaction", () => {
   }
 });
 
-test('a snapshot shares znodes with the tree instead of copying them', () => {
+test('a snapshot shares znodes with the tree instead of copying them', { tags: ['release'] }, () => {
   const load = { znodes: 2000, writes: 4000 };
   const without = heapAfter(load);
   const sizes = heapAfter({ ...load, snapCount: 400 });

@@ -67,7 +67,7 @@ test('a first connection counts only if a fault delays it', async () => {
   expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
 });
 
-test("a recipe's backlog is latency only if the first connection didn't cause it", async () => {
+test("a recipe's backlog is latency only if the first connection didn't cause it", { tags: ['release'] }, async () => {
   const lines = ['workload: { clients: app, do: [lock /k, unlock /k], rate: $rate, for: 1.5s }', 'wait: 2s'];
   const { runs } = await ask(
     ['vary: { rate: [10/s, 400/s] }', 'seeds: 1..3'],

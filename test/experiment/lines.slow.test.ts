@@ -170,17 +170,21 @@ describe('with measurements', () => {
     expect(remarks.some((text) => text.startsWith('Unfinished'))).toBe(hasAdvice);
   });
 
-  test("a violation is blamed on the release's bug, after the expectation that was met", async () => {
-    const lines = ['app: create /$client', 'workload: { clients: app, do: set /$client $n, rate: 10/s }'];
-    const turn = '{ repeat: all, do: [stop: $it, wait: 2s, start: $it, until: all serving, wait: 3s] }';
-    const keys = ['preset: 3.8.0', 'clients: [{ name: app, count: 3 }]', 'expect: [app has outage below 5s]'];
-    const { answer, ok } = await runExperiment(textOf(keys, [...lines, turn]));
-    expect(answer).toMatch(
-      /^Every expectation was met, but an invariant .* The run with seed 1 hit ZOOKEEPER-4394, a bug of 3\.8\.0\./,
-    );
+  test(
+    "a violation is blamed on the release's bug, after the expectation that was met",
+    { tags: ['release'] },
+    async () => {
+      const lines = ['app: create /$client', 'workload: { clients: app, do: set /$client $n, rate: 10/s }'];
+      const turn = '{ repeat: all, do: [stop: $it, wait: 2s, start: $it, until: all serving, wait: 3s] }';
+      const keys = ['preset: 3.8.0', 'clients: [{ name: app, count: 3 }]', 'expect: [app has outage below 5s]'];
+      const { answer, ok } = await runExperiment(textOf(keys, [...lines, turn]));
+      expect(answer).toMatch(
+        /^Every expectation was met, but an invariant .* The run with seed 1 hit ZOOKEEPER-4394, a bug of 3\.8\.0\./,
+      );
 
-    expect(ok).toBe(false);
-  });
+      expect(ok).toBe(false);
+    },
+  );
 });
 
 test.for([

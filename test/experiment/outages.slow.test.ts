@@ -217,14 +217,18 @@ test.for([
   [THREE_SITES, 'mid-west-cut+s1-off', 'unheard-winner'],
   ['ensemble: { servers: 3 }\noutages: usual', 's1-s3-cut+s3-disk', 'leader-cannot-log'],
   [THREE_SITES, 'east-mid-cut+s4-off', null],
-] as const)('as on real servers, $1 gives the stall $2, and killing the leader cures one', ([text, faults, kind]) => {
-  const layout = text.replace(/servers: \d/, '$&, tickTime: 1s');
-  const [cell] = drawCells(only(ledBy(parse(`preset: 3.8.0\n${layout}`), 's3'), faults));
-  const kill = cell!.cures?.find(({ label }) => label === 'kill s3');
+] as const)(
+  'as on real servers, $1 gives the stall $2, and killing the leader cures one',
+  { tags: ['release'] },
+  ([text, faults, kind]) => {
+    const layout = text.replace(/servers: \d/, '$&, tickTime: 1s');
+    const [cell] = drawCells(only(ledBy(parse(`preset: 3.8.0\n${layout}`), 's3'), faults));
+    const kill = cell!.cures?.find(({ label }) => label === 'kill s3');
 
-  expect([cell!.verdict, cell!.cause?.kind ?? null]).toEqual([kind === null ? 'up' : 'down', kind]);
-  expect(kill?.outagesUs.length).toBe(kind === null ? undefined : 5);
-});
+    expect([cell!.verdict, cell!.cause?.kind ?? null]).toEqual([kind === null ? 'up' : 'down', kind]);
+    expect(kill?.outagesUs.length).toBe(kind === null ? undefined : 5);
+  },
+);
 
 test('any layout from the fields reads back, and keeps the rest of the text', async () => {
   const counts = fc.record({ voters: fc.integer({ min: 2, max: 3 }), observers: fc.integer({ min: 0, max: 1 }) });

@@ -53,7 +53,7 @@ function examineGenerated() {
 }
 const failures = () => (generated ??= examineGenerated());
 
-test('every fact of a cause is true of the run', () => {
+test('every fact of a cause is true of the run', { tags: ['release'] }, () => {
   const wrong = failures().flatMap(({ title, text, findings }) =>
     listFalseFacts(text, findings.event, findings.account.cause).map((each) => `${title}: ${each}`),
   );
@@ -137,7 +137,7 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
   expect(claims.length).toBeGreaterThan(0);
 });
 
-test("the replays' verdicts are true, and only add to the cause", () => {
+test("the replays' verdicts are true, and only add to the cause", { tags: ['release'] }, () => {
   const claims = failures().flatMap(({ title, text, findings }) => {
     const replays = runToCompletion(replayFailedLine(parseScenario(text, 't'), {}, findings));
     const why = concludeLine(findings, replays);

@@ -127,13 +127,13 @@ test('every affected seed has a run to show, and what the hunt says about it is 
   expect(new Set(runs.map(({ difference }) => `${difference.kind} ${difference.isAfterShift}`)).size).toBe(3);
 });
 
-test('a run in which a client sees something else is preferred to an earlier one', () => {
+test('a run in which a client sees something else is preferred to an earlier one', { tags: ['release'] }, () => {
   const mutations = [bugOf(ALWAYS_SNAPSHOTS), bugOf(FORGETS_WATCHES)];
   expect(changedRun({ mutations }, [2, 2])).toMatchObject({ difference: { kind: 'event' } });
   expect(changedRun({ mutations }, [2, 3])).toMatchObject({ seed: 3, candidates: 2, difference: { kind: 'client' } });
 });
 
-test('the shortened run keeps its kind of difference, and passes', () => {
+test('the shortened run keeps its kind of difference, and passes', { tags: ['release'] }, () => {
   const run = changedRun({ mutations: [bugOf(FORGETS_WATCHES)] }, [1, 1], true)!;
   expectTrueClaims(run);
   expect(run.difference).toMatchObject({ kind: 'client', isAfterShift: false });
@@ -166,7 +166,7 @@ test("a sealed bug has no run to show, and stays on in both runs of another chan
   expect(difference).not.toEqual(findRunDifference(observed, observeScenario(scenario, { mutations: [] }), true));
 });
 
-test("a change that alters only a seed's second run is counted and shown", () => {
+test("a change that alters only a seed's second run is counted and shown", { tags: ['release'] }, () => {
   const { voteBeats } = BUG_FREE_DECISIONS.zab;
   const withLowId = <T extends { leader: number }>(vote: T): T => ({
     ...vote,

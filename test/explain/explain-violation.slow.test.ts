@@ -223,7 +223,7 @@ test.for([
   expect([headline, ...steps.map(({ title }) => title)].join('\n')).toMatch(wanted);
 });
 
-test("an explanation works in slices, so a long run doesn't block its caller", () => {
+test("an explanation works in slices, so a long run doesn't block its caller", { tags: ['release'] }, () => {
   const scenario = read('bugs/newer-epoch-ignored');
   const work = explainViolation(scenario, {}, earliestViolation(runToEnd(openRun(scenario)))!);
   expect([work.next().done, work.next().done]).toEqual([false, false]);

@@ -24,29 +24,33 @@ script: [kill: s3, until: leader elected, kill: s1, start: s3, wait: 2s, power-l
 expect: [violates: I-LOSS, violates: I-LOG, violates: I-REC]
 `;
 
-test("a transaction is called missing only if its server hasn't both logged and applied it", () => {
-  const bugs = SHIPPED.filter(([name]) => name.startsWith('scenarios/bugs/'));
-  let checked = 0;
-  for (const [file, text] of [...everyNth(bugs, 5), ['stray.yaml', STRAY] as const]) {
-    const run = openRun(parseScenario(text, file));
-    runToEnd(run, (ensemble) => {
-      const { violations, state } = run.monitor.checker;
-      for (const violation of violations.filter(({ event }) => event === ensemble.world.events)) {
-        const { headline, record, zxids: [zxid] = [] } = violationLabels(violation.property, violation);
-        if (record !== MISSING_TXN_LABEL) continue;
+test(
+  "a transaction is called missing only if its server hasn't both logged and applied it",
+  { tags: ['release'] },
+  () => {
+    const bugs = SHIPPED.filter(([name]) => name.startsWith('scenarios/bugs/'));
+    let checked = 0;
+    for (const [file, text] of [...everyNth(bugs, 5), ['stray.yaml', STRAY] as const]) {
+      const run = openRun(parseScenario(text, file));
+      runToEnd(run, (ensemble) => {
+        const { violations, state } = run.monitor.checker;
+        for (const violation of violations.filter(({ event }) => event === ensemble.world.events)) {
+          const { headline, record, zxids: [zxid] = [] } = violationLabels(violation.property, violation);
+          if (record !== MISSING_TXN_LABEL) continue;
 
-        const { sid, leader } = violation.operands as { sid?: number; leader?: number };
-        const node = nodeOfSid(ensemble, (sid ?? leader)!);
-        const { agree, tail } = state.ghost.servers[node]!.line;
-        const applied = [...state.ghost.committed.chunks.flat().slice(0, agree), ...tail];
-        const hasIt = [applied, logView(ensemble, node)].every((txns) => txns.some((txn) => txn.zxid === zxid));
-        expect.soft(hasIt, `${file}: ${headline}`).toBe(false);
-        checked += 1;
-      }
-    });
-  }
-  expect(checked).toBeGreaterThan(repeats(20, 2));
-});
+          const { sid, leader } = violation.operands as { sid?: number; leader?: number };
+          const node = nodeOfSid(ensemble, (sid ?? leader)!);
+          const { agree, tail } = state.ghost.servers[node]!.line;
+          const applied = [...state.ghost.committed.chunks.flat().slice(0, agree), ...tail];
+          const hasIt = [applied, logView(ensemble, node)].every((txns) => txns.some((txn) => txn.zxid === zxid));
+          expect.soft(hasIt, `${file}: ${headline}`).toBe(false);
+          checked += 1;
+        }
+      });
+    }
+    expect(checked).toBeGreaterThan(repeats(20, 2));
+  },
+);
 
 test('explain reaches the violation that a hunt reported, and calls a stray transaction stray', async () => {
   expect((await zablab(['explain', '-', '--quiet'], { stdin: STRAY })).out).toMatch(

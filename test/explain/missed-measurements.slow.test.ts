@@ -103,33 +103,37 @@ const generated = (seed: number): string =>
 const seeds = (all: number, sample: number): number[] =>
   Array.from({ length: repeats(all, sample) }, (_, i) => 1 + i * 5);
 
-test("the parts of a generated wait cover it exactly once, and the run's events show each", () => {
-  const problems: string[] = [];
-  const uses = new Set<string>();
-  // Few waits include an election, as that of seed 81 does.
-  for (const seed of new Set([81, ...seeds(60, 7)])) {
-    const { scenario, rows, record } = play(generated(seed));
-    const app = record.subjects.get('app');
-    const requests = [...(app?.timed ?? [])].sort(([a], [b]) => a - b).map(([, span]) => span);
-    const spans = [requests[requests.length >> 1], requests.at(-1), app?.longestWait, ...record.waits.values()];
-    for (const span of spans.flatMap((each) => (each && each.to > each.from ? each : []))) {
-      const pieces = runToCompletion(splitTime(scenario, {}, span)).pieces.toSorted((a, b) => a.from - b.from);
-      const starts = [...pieces.map(({ from }) => from), span.to];
-      if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) {
-        problems.push(`seed ${seed}: a gap or an overlap`);
-      }
+test(
+  "the parts of a generated wait cover it exactly once, and the run's events show each",
+  { tags: ['release'] },
+  () => {
+    const problems: string[] = [];
+    const uses = new Set<string>();
+    // Few waits include an election, as that of seed 81 does.
+    for (const seed of new Set([81, ...seeds(60, 7)])) {
+      const { scenario, rows, record } = play(generated(seed));
+      const app = record.subjects.get('app');
+      const requests = [...(app?.timed ?? [])].sort(([a], [b]) => a - b).map(([, span]) => span);
+      const spans = [requests[requests.length >> 1], requests.at(-1), app?.longestWait, ...record.waits.values()];
+      for (const span of spans.flatMap((each) => (each && each.to > each.from ? each : []))) {
+        const pieces = runToCompletion(splitTime(scenario, {}, span)).pieces.toSorted((a, b) => a.from - b.from);
+        const starts = [...pieces.map(({ from }) => from), span.to];
+        if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) {
+          problems.push(`seed ${seed}: a gap or an overlap`);
+        }
 
-      for (const piece of pieces) {
-        if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
-      }
+        for (const piece of pieces) {
+          if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
+        }
 
-      for (const { use } of pieces) uses.add(use);
+        for (const { use } of pieces) uses.add(use);
+      }
     }
-  }
 
-  expect(problems).toEqual([]);
-  expect([...uses]).toEqual(expect.arrayContaining(['network', 'disk', 'queue', 'timer', 'election', 'reconnect']));
-});
+    expect(problems).toEqual([]);
+    expect([...uses]).toEqual(expect.arrayContaining(['network', 'disk', 'queue', 'timer', 'election', 'reconnect']));
+  },
+);
 
 const usOf = (amount: string, unit: string): number => Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
 
@@ -165,7 +169,7 @@ test('the printed parts of a generated miss add up to the measured figure', () =
   expect(problems).toEqual([]);
 });
 
-test('the errors of a generated miss have the names, counts, and times of their replies', () => {
+test('the errors of a generated miss have the names, counts, and times of their replies', { tags: ['release'] }, () => {
   let checked = 0;
   for (const seed of seeds(60, 14)) {
     const { rows, result, why } = play(`${generated(seed)}expect: [app has errors below 1]`);
@@ -203,6 +207,7 @@ const FAR =
 
 test.each(['rate: 2/s', 'rate: 300/s'])(
   'a round trip between sites counts as network, even if fsyncs serve batches (%s)',
+  { tags: ['release'] },
   (pace) => {
     const cause = explain(
       FAR,

@@ -55,7 +55,7 @@ test('the steps of a generated loss name each needed fault, and follow the write
   );
 });
 
-test('equal faults share a step, even if each follows its own kill', async () => {
+test('equal faults share a step, even if each follows its own kill', { tags: ['release'] }, async () => {
   const faults = ['s1', 's2', 's3'].flatMap((server) => [`kill: ${server}`, `wipe: ${server}`]);
   const { steps } = await explain('clients: [bob]', [
     'until: all serving',
@@ -69,7 +69,7 @@ test('equal faults share a step, even if each follows its own kill', async () =>
   expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
 });
 
-test("an application's steps have room for more than four needed faults", async () => {
+test("an application's steps have room for more than four needed faults", { tags: ['release'] }, async () => {
   const kills = [1, 2, 3, 4, 5].flatMap((sid) => [`kill: s${sid}`, 'bob: sync /']);
   const { steps, needed } = await explain(
     'ensemble: { servers: 11 }\nclients: [{ name: bob, servers: s11 }]\nalways: [s11 is leader]',

@@ -38,7 +38,7 @@ test.each([
   'kill: s2',
   'pause: s2',
   '{ kill: a, for: 1s }',
-])('a line that expects an expiry shows "%s" in its history, and blames no fault', (fault) => {
+])('a line that expects an expiry shows "%s" in its history, and blames no fault', { tags: ['release'] }, (fault) => {
   for (const wait of ['wait: 5s', 'wait: 15s']) {
     const script = [
       'until: a is connected',

@@ -49,7 +49,7 @@ function countMentions(story: string, request: string): number {
   return [...folded, ...phrases.map((phrase) => story.split(phrase).length - 1)].reduce((sum, count) => sum + count);
 }
 
-test('each request on a znode that the last step names is mentioned', () => {
+test('each request on a znode that the last step names is mentioned', { tags: ['release'] }, () => {
   const missing: string[] = [];
   let checked = 0;
   for (const { id, scenario } of everyNth(readPlantedBugs(), 5)) {
@@ -79,7 +79,7 @@ test.for([
   ['u08', /stat \/q → exists/],
   ['u22', /"new"[^]*calls sync \/a[^]*calls get \/a/],
   ['u28', /set \/a x → ok[^]*set \/a "y"/],
-] as const)('%s has the request that mattered, in its place', ([id, expected]) => {
+] as const)('%s has the request that mattered, in its place', { tags: ['release'] }, ([id, expected]) => {
   expect(textOf(tell(id)!)).toMatch(expected);
 });
 

@@ -98,7 +98,7 @@ test.for([
 });
 
 // Where two faults each suffice, the record names the one that held the packet, and a replay may not need it.
-test('replays need at least 98% of the blamed faults', { timeout: 600_000 }, () => {
+test('replays need at least 98% of the blamed faults', { tags: ['release'], timeout: 600_000 }, () => {
   const plans = Array.from({ length: repeats(500, 15) }, (_, i) => drawPlan(SEED + i));
   const judged = plans.map((plan) => ({ plan, blames: listBlames(plan) }));
   const count = judged.flatMap(({ blames }) => blames).length;

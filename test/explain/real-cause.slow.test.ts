@@ -62,17 +62,21 @@ test("a check that comes too soon isn't blamed on a bug that shifts its timing",
 test.for([
   ['{ alice: set /a 2, expect: version = 0 }', false],
   ['alice: set /a 2, check: /a has version 0', true],
-] as const)('a bug keeps its blame although "%s" can also lose a race', async ([lines, isSameFailure]) => {
-  // A request right after `until: new leader` would wait for a working server, and so avoid the race.
-  const stdin = `clients: [alice]
+] as const)(
+  'a bug keeps its blame although "%s" can also lose a race',
+  { tags: ['release'] },
+  async ([lines, isSameFailure]) => {
+    // A request right after `until: new leader` would wait for a working server, and so avoid the race.
+    const stdin = `clients: [alice]
 script: [until: all serving, alice: create /a, wait: 10ms, set-counter: { path: /a, version: -2 }, wait: 10ms,
   kill: leader, until: new leader, wait: 1ms, ${lines}]`;
-  const { out } = await zablab(['explain', '-', '--preset', '3.9.5', '--seed', '3'], { stdin });
+    const { out } = await zablab(['explain', '-', '--preset', '3.9.5', '--seed', '3'], { stdin });
 
-  expect(out).toContain('ZOOKEEPER-4743');
-  expect(out).not.toContain('session 0x0');
-  expect(out.includes('without any bug')).toBe(isSameFailure);
-});
+    expect(out).toContain('ZOOKEEPER-4743');
+    expect(out).not.toContain('session 0x0');
+    expect(out.includes('without any bug')).toBe(isSameFailure);
+  },
+);
 
 test("a violation that needs no bug with another seed isn't blamed on one", () => {
   const text = `clients: [{ name: alice, servers: s3 }]
@@ -93,14 +97,18 @@ test('a real race keeps its blame', () => {
   ]);
 });
 
-test.for(['3.5.9', '3.8.0'])('%s blames the bug that no upgrade fixes, and its fix keeps the write', (preset) => {
-  const causes = runToCompletion(findCauses(parse(PROMOTION), { preset }, violationOf(PROMOTION, { preset })!));
+test.for(['3.5.9', '3.8.0'])(
+  '%s blames the bug that no upgrade fixes, and its fix keeps the write',
+  { tags: ['release'] },
+  (preset) => {
+    const causes = runToCompletion(findCauses(parse(PROMOTION), { preset }, violationOf(PROMOTION, { preset })!));
 
-  expect(causes[0]).toEqual(['promoted-observer-skips-log']);
-  expect(violationOf(PROMOTION, fixBugs(parse(PROMOTION), { preset }, causes.flat()).options)?.property).not.toBe(
-    'I-LOSS',
-  );
-});
+    expect(causes[0]).toEqual(['promoted-observer-skips-log']);
+    expect(violationOf(PROMOTION, fixBugs(parse(PROMOTION), { preset }, causes.flat()).options)?.property).not.toBe(
+      'I-LOSS',
+    );
+  },
+);
 
 test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])("%s doesn't undo the observer's fix", (bug) => {
   expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');

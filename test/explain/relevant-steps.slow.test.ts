@@ -16,7 +16,7 @@ test.each([
   'isolate: s1, wait: 300ms, heal',
   // A server without data would get a snapshot, and that step brings the fault back with a mark.
   'bob: sync /, wait: 1s, stop: s1, wait: 1s, start: s1, until: all serving',
-])('a cleared fault and its repair are left out: %s', async (harmless) => {
+])('a cleared fault and its repair are left out: %s', { tags: ['release'] }, async (harmless) => {
   const script = `until: all serving, ${harmless}, bob: create /invoice, wait: 1s, power-loss: all, start: all, wait: 1s`;
   const out = await explain(
     `name: t\nensemble: { forceSync: false }\nclients: [{ name: bob, servers: s3 }]\nscript: [${script}]`,
@@ -67,14 +67,14 @@ test('a wrong report leads to its read, and not to an error that the program got
   expect(out).not.toContain('NODEEXISTS');
 });
 
-test('an ack that was already on its way is put before the kill', async () => {
+test('an ack that was already on its way is put before the kill', { tags: ['release'] }, async () => {
   const lost = 'until: ACK from s1 to s3 in flight, kill: s1, wait: 200ms, kill: s3, wipe: all, start: all, wait: 3s';
   const script = `until: all serving, { kill: s2, at: 0s }, { link: { from: s1, to: s3, latency: 50ms } }, wait: 100ms, ${lost}`;
   const out = await explain(`name: t\nclients: [{ name: a, servers: s3 }]\nscript: [${script}]`);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('s1 acked it before it was killed.');
 });
 
-test('rows and rules that add nothing appear only in detail', async () => {
+test('rows and rules that add nothing appear only in detail', { tags: ['release'] }, async () => {
   // With simple timing, the violation needs every fault.
   const text = `timing: simple\n${readFileSync('scenarios/bugs/zookeeper-1549.yaml', 'utf8')}`;
   const [brief, detailed] = [await explain(text), await explain(text, '--level', 'detail')];

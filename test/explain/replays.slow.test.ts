@@ -49,14 +49,18 @@ program:
   ]);
 });
 
-test.each(['', 'until: 4s'])('no delayed message saves a write once every disk is wiped (%s)', (end) => {
-  const script = `until: all serving, a: create /a, kill: leader, until: new leader, a: sync /a, power-loss: all, wipe: all, start: all, until: all serving`;
-  const found = findPreventingChanges(
-    parseScenario(`name: t\n${end}\nclients: [{ name: a, timeout: 30s }]\nscript: [${script}]`, 't'),
-  );
-  expect(found).toMatchObject({ message: null, faults: expect.arrayContaining(['wipe: all']) });
-  expect(found?.faults).not.toContain('kill: leader');
-});
+test.each(['', 'until: 4s'])(
+  'no delayed message saves a write once every disk is wiped (%s)',
+  { tags: ['release'] },
+  (end) => {
+    const script = `until: all serving, a: create /a, kill: leader, until: new leader, a: sync /a, power-loss: all, wipe: all, start: all, until: all serving`;
+    const found = findPreventingChanges(
+      parseScenario(`name: t\n${end}\nclients: [{ name: a, timeout: 30s }]\nscript: [${script}]`, 't'),
+    );
+    expect(found).toMatchObject({ message: null, faults: expect.arrayContaining(['wipe: all']) });
+    expect(found?.faults).not.toContain('kill: leader');
+  },
+);
 
 test('a line that prevents a violation is listed once, with all its keys', () => {
   const script = `until: all serving, a: create /a, { crash: all, at: 2s }, { repeat: 2, do: { wipe: all, as: gone } }, start: all, until: all serving`;

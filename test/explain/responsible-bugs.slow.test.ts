@@ -14,19 +14,25 @@ test.for([
   ['sequence-number-sticks', '3.9.4'],
   ['sequence-number-sticks', '3.6.0'],
   ['child-lost-on-replay', 'master'],
-])('run, explain, and the workbench pick %s from the bugs of %s', async ([bug = '', preset = '']) => {
-  const stdin = withRelease(`bugs/${bug}`, preset);
-  const json = async (command: string): Promise<unknown> =>
-    JSON.parse((await zablab([command, '-', '--json'], { stdin })).out);
-  expect(await json('run')).toMatchObject({ knownBugs: [bug], explanation: { bugs: [bug] } });
-  expect(await json('explain')).toMatchObject({ explanation: { bugs: [bug], brokenRule: null } });
-  const [inRelease, alone] = [stdin, readBuiltInScenario(`bugs/${bug}`)].map((text) => explainFile(text)?.explanation);
-  expect(inRelease?.blame).toContain(`${bug} is responsible`);
-  const [step, expected] = [inRelease, alone].map((each) =>
-    each?.steps.find(({ kind }) => kind === 'bug')?.text.replace(/^s\d/, ''),
-  );
-  expect(step).toBe(expected ?? 'a step for the bug');
-});
+])(
+  'run, explain, and the workbench pick %s from the bugs of %s',
+  { tags: ['release'] },
+  async ([bug = '', preset = '']) => {
+    const stdin = withRelease(`bugs/${bug}`, preset);
+    const json = async (command: string): Promise<unknown> =>
+      JSON.parse((await zablab([command, '-', '--json'], { stdin })).out);
+    expect(await json('run')).toMatchObject({ knownBugs: [bug], explanation: { bugs: [bug] } });
+    expect(await json('explain')).toMatchObject({ explanation: { bugs: [bug], brokenRule: null } });
+    const [inRelease, alone] = [stdin, readBuiltInScenario(`bugs/${bug}`)].map(
+      (text) => explainFile(text)?.explanation,
+    );
+    expect(inRelease?.blame).toContain(`${bug} is responsible`);
+    const [step, expected] = [inRelease, alone].map((each) =>
+      each?.steps.find(({ kind }) => kind === 'bug')?.text.replace(/^s\d/, ''),
+    );
+    expect(step).toBe(expected ?? 'a step for the bug');
+  },
+);
 
 test('no bug is blamed for a violation that remains without them', () => {
   expect(explainFile(withRelease('failures/growing-by-hand', '3.9.4'))?.explanation).toMatchObject({

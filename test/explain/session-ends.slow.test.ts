@@ -83,7 +83,7 @@ test('a local session can expire, or be closed', () => {
 test.each([
   ['{ kill: all, for: 9s }', /^a had given up on its session .*: no server was running/],
   ['{ pause: leader, for: 8s }', /a was healthy and connected to s1, because the leader, s3, had been paused/],
-])('every way to forbid an expiry gets the same cause after %s', (fault, cause) => {
+])('every way to forbid an expiry gets the same cause after %s', { tags: ['release'] }, (fault, cause) => {
   const head = `clients: [{ name: a, timeout: 4s${fault.includes('pause') ? ', servers: s1' : ''} }]`;
   const script = ['until: a is connected', fault, 'wait: 20s'];
 
@@ -152,6 +152,7 @@ test("a wait that an earlier session's expiry satisfies gets a warning, whose ad
 
 test.for(['isolate: a', 'pause: a', 'kill: all'])(
   'a closed client and its expired session have one cause after "%s"',
+  { tags: ['release'] },
   (fault) => {
     const script = ['a: ls /', `{ ${fault}, for: 9s }`, 'wait: 20s'];
     const whyOf = (line: string) => explainScript('clients: [{ name: a, timeout: 4s }]', [...script, line]).cause;

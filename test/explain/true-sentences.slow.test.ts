@@ -198,7 +198,7 @@ test.for([
   expect(remarks).toEqual([expect.stringMatching(/fails differently without any fault.* \(it finds "s1: 4"\)\.$/)]);
 });
 
-test("a client's pause isn't counted as a silent connection", () => {
+test("a client's pause isn't counted as a silent connection", { tags: ['release'] }, () => {
   const script = [
     'a: ls /',
     'workload: { clients: a, do: set / $n, rate: 5/s }',

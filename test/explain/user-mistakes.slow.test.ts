@@ -151,14 +151,18 @@ const KINDS_OF_FAILURE = [
   ["an application's failed line", () => failQueue('makes its claims persistent')],
 ] as const;
 
-test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s", async ([, fail]) => {
-  const { scenario, steps } = fail();
-  const file = join(newFolder(), 'run.yaml');
-  writeFileSync(file, scenario);
-  const { out } = await zablab(['explain', file]);
-  for (const title of titlesOf(steps)) expect(out).toContain(title);
-  expect(out).not.toContain('hits the bug');
-});
+test.for(sampleOf(KINDS_OF_FAILURE, 2))(
+  "explain tells the grade's steps for %s",
+  { tags: ['release'] },
+  async ([, fail]) => {
+    const { scenario, steps } = fail();
+    const file = join(newFolder(), 'run.yaml');
+    writeFileSync(file, scenario);
+    const { out } = await zablab(['explain', file]);
+    for (const title of titlesOf(steps)) expect(out).toContain(title);
+    expect(out).not.toContain('hits the bug');
+  },
+);
 
 test(
   "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",

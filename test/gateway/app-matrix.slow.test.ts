@@ -169,7 +169,7 @@ const HOSTS = [
   ['zablab/node', withNode, []],
 ] as const;
 
-test.for(sampleOf(HOSTS, 2))('%s', async ([, start, impossible]) => {
+test.for(sampleOf(HOSTS, 2))('%s', { tags: ['release'] }, async ([, start, impossible]) => {
   const record = join(newFolder(), 'matrix.ndjson');
   const host = await start(record);
   const explained = new Set<string>();

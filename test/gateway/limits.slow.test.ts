@@ -60,7 +60,7 @@ async function portOf({ stdout }: ChildProcess): Promise<number> {
 const WARNING = /^(zablab: )?memory: this process has used most of its 64 MB.* start with \S+=128$/m;
 const END = /^(zablab: )?memory: this process has used all of its 64 MB.* start with \S+=128$/m;
 
-test('zablab serve warns and then exits before it runs out of memory', async () => {
+test('zablab serve warns and then exits before it runs out of memory', { tags: ['release'] }, async () => {
   const { acknowledged, code, err } = await outgrow(
     join('src', 'cli', 'zablab.mjs'),
     'serve',
@@ -109,41 +109,54 @@ test(
   },
 );
 
-test('serve --data refuses a directory whose logs fit in memory until the servers replay them', async () => {
-  const argv = [
-    join('src', 'cli', 'zablab.mjs'),
-    'serve',
-    '--port',
-    '0',
-    '--control-port',
-    '0',
-    '--fast-start',
-    '--data',
-    newFolder(),
-  ];
+test(
+  'serve --data refuses a directory whose logs fit in memory until the servers replay them',
+  { tags: ['release'] },
+  async () => {
+    const argv = [
+      join('src', 'cli', 'zablab.mjs'),
+      'serve',
+      '--port',
+      '0',
+      '--control-port',
+      '0',
+      '--fast-start',
+      '--data',
+      newFolder(),
+    ];
 
-  const child = startNode(argv, { stdio: ['ignore', 'pipe', 'ignore'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const client = await tcpClient(await portOf(child));
-  await client.handshake();
-  const create = { op: 'create', path: '/n', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' } as const;
-  for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
-  child.kill('SIGKILL');
-  await once(child, 'exit');
+    const child = startNode(argv, { stdio: ['ignore', 'pipe', 'ignore'] });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const client = await tcpClient(await portOf(child));
+    await client.handshake();
+    const create = {
+      op: 'create',
+      path: '/n',
+      data: null,
+      acl: OPEN_ACL_UNSAFE,
+      mode: 'PERSISTENT_SEQUENTIAL',
+    } as const;
+    for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
+    child.kill('SIGKILL');
+    await once(child, 'exit');
 
-  // Servers that are down replay their logs too, in the check for damaged files.
-  const stopped = join(newFolder(), 'stopped.yaml');
-  writeFileSync(stopped, 'name: stopped\nstart: none\n');
-  for (const scenario of [[], [stopped]]) {
-    const { status, stderr } = runNode([`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
-      timeout: 120_000,
-    });
-    expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
-  }
-});
+    // Servers that are down replay their logs too, in the check for damaged files.
+    const stopped = join(newFolder(), 'stopped.yaml');
+    writeFileSync(stopped, 'name: stopped\nstart: none\n');
+    for (const scenario of [[], [stopped]]) {
+      const { status, stderr } = runNode([`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
+        timeout: 120_000,
+      });
+      expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
+    }
+  },
+);
 
-test('a library ensemble stops at the memory limit and says why, without killing its process', async () => {
-  const program = `
+test(
+  'a library ensemble stops at the memory limit and says why, without killing its process',
+  { tags: ['release'] },
+  async () => {
+    const program = `
     import { startEnsemble } from './dist/cli/gateway.js';
     const ensemble = await startEnsemble({ log: (line) => console.error(line) });
     console.log(ensemble.connectString);
@@ -151,13 +164,14 @@ test('a library ensemble stops at the memory limit and says why, without killing
       await ensemble.untilServing().catch((error) => { reason = error; console.error('rejected: ' + error.name); });
     await ensemble.stop();`;
 
-  const { code, err } = await outgrow('--input-type=module', '--eval', program);
-  expect(err).toMatch(WARNING);
-  expect(err).toMatch(END);
-  expect(err).toMatch(/^rejected: InputError$/m);
-  expect(err).not.toMatch(/bug|FATAL/);
-  expect(code).toBe(0);
-});
+    const { code, err } = await outgrow('--input-type=module', '--eval', program);
+    expect(err).toMatch(WARNING);
+    expect(err).toMatch(END);
+    expect(err).toMatch(/^rejected: InputError$/m);
+    expect(err).not.toMatch(/bug|FATAL/);
+    expect(code).toBe(0);
+  },
+);
 
 test('an ensemble warns and then stops when it has too many znodes for an exact digest', () => {
   const ensemble = makeEnsemble(makeEnsembleSpec({}));

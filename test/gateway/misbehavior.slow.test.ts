@@ -129,36 +129,40 @@ test('clients that disconnect at once or send nothing do not leak connections', 
   await othersAreServed(port);
 });
 
-test('a client that keeps sending but never reads is throttled, while others are served', async () => {
-  // The client sends no pings, so its session must outlast the test on a busy machine.
-  const { port } = await start({ config: { maxSessionTimeout: 600_000 } });
-  const client = await tcpClient(port);
-  await client.handshake(undefined, 600_000);
-  await client.call(create('/big', 500_000));
-  client.socket.pause();
-  for (let xid = 100; xid < 300; xid++) {
-    client.socket.write(
-      encodeClientPacket({ type: 'OP', xid, operation: { op: 'getData', path: '/big', watch: false } }),
-    );
-  }
+test(
+  'a client that keeps sending but never reads is throttled, while others are served',
+  { tags: ['release'] },
+  async () => {
+    // The client sends no pings, so its session must outlast the test on a busy machine.
+    const { port } = await start({ config: { maxSessionTimeout: 600_000 } });
+    const client = await tcpClient(port);
+    await client.handshake(undefined, 600_000);
+    await client.call(create('/big', 500_000));
+    client.socket.pause();
+    for (let xid = 100; xid < 300; xid++) {
+      client.socket.write(
+        encodeClientPacket({ type: 'OP', xid, operation: { op: 'getData', path: '/big', watch: false } }),
+      );
+    }
 
-  await pause(100);
-  await othersAreServed(port);
+    await pause(100);
+    await othersAreServed(port);
 
-  // The client reads again, and all hundred megabytes arrive in order. No socket had buffered them.
-  const total = 200 * 500_000;
-  client.socket.removeAllListeners('data');
-  const all = new Promise<string>((resolve) => {
-    let size = 0;
-    client.socket.on('data', (chunk: Uint8Array) => {
-      size += chunk.length;
-      if (size >= total) resolve('all read');
+    // The client reads again, and all hundred megabytes arrive in order. No socket had buffered them.
+    const total = 200 * 500_000;
+    client.socket.removeAllListeners('data');
+    const all = new Promise<string>((resolve) => {
+      let size = 0;
+      client.socket.on('data', (chunk: Uint8Array) => {
+        size += chunk.length;
+        if (size >= total) resolve('all read');
+      });
     });
-  });
 
-  client.socket.resume();
-  expect(await Promise.race([all, client.ended])).toBe('all read');
-});
+    client.socket.resume();
+    expect(await Promise.race([all, client.ended])).toBe('all read');
+  },
+);
 
 test('a thousand pipelined requests are answered in order', async () => {
   const { port } = await start();

@@ -42,10 +42,14 @@ test.for([
   ['repair', "→ ignore('NONODE', 'BADVERSION')"],
   ['repair', "→ { set: '/balance', data: String(Number(text) + price) }"],
   ['repair', "role: 'accepting' })); → ;"],
-] as const)('a scripted situation exposes a change that random runs can miss: %s, %s', async ([lab, title]) => {
-  const { graded, points } = await checkAnswer(changeOf(lab, title), 0, lab === 'repair' ? 0 : undefined);
-  expect([graded, points < 60]).toEqual(['unsafe', true]);
-});
+] as const)(
+  'a scripted situation exposes a change that random runs can miss: %s, %s',
+  { tags: ['release'] },
+  async ([lab, title]) => {
+    const { graded, points } = await checkAnswer(changeOf(lab, title), 0, lab === 'repair' ? 0 : undefined);
+    expect([graded, points < 60]).toEqual(['unsafe', true]);
+  },
+);
 
 test('the hunt finds an unsafe answer and a stuck one by itself', { tags: ['release'] }, () => {
   expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });

@@ -41,6 +41,7 @@ function solutionFor(
 
 test.for(sampleOf([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)], 1))(
   'the reference solutions get full points: %s',
+  { tags: ['release'] },
   async (four) => {
     const { marks, points, of, words } = await gradeOf('find', solutionFor(four), 0);
     expect(marks.flatMap(({ why }) => why)).toEqual([]);
@@ -54,20 +55,24 @@ test.for(sampleOf([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)], 1))(
   },
 );
 
-test('an answer loses points if it relies on luck, is too long, or has an invalid near miss', async () => {
-  const source = solutionFor(
-    ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
-    [
-      ['power-loss: all', 'power-loss: s1'],
-      ['- kill: all', '- wait: 1ms\n  - kill: all'],
-      ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
-      ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
-    ],
-  );
-  const { marks } = await gradeOf('find', source, 0);
-  expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
-  await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
-});
+test(
+  'an answer loses points if it relies on luck, is too long, or has an invalid near miss',
+  { tags: ['release'] },
+  async () => {
+    const source = solutionFor(
+      ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
+      [
+        ['power-loss: all', 'power-loss: s1'],
+        ['- kill: all', '- wait: 1ms\n  - kill: all'],
+        ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
+        ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
+      ],
+    );
+    const { marks } = await gradeOf('find', source, 0);
+    expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
+    await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
+  },
+);
 
 test('a script gets no points if it also violates an invariant without the bug', async () => {
   const lies = ['s1', 's2', 's3'].map((server) => `disk: { server: ${server}, lying: true }`).join('\n  - ');
@@ -181,28 +186,32 @@ test("a script that misses its bug is told which of its lines didn't work", asyn
   expect(marks[0]?.why[1]).toMatch(/^with 20 of 20 seeds, line 3 of the script didn't work: .*wipe/);
 });
 
-test('the grade prints `explain` only for a run that reveals its bug, and a hunt that misses suggests another size', async () => {
-  const folder = newFolder();
-  const four = ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'];
-  writeFileSync(join(folder, 'find.yaml'), solutionFor(four).replaceAll(/^bug-[234]/gm, 'no-$&'));
-  const { out } = await zablab([
-    'lab',
-    'grade',
-    folder,
-    '--lab',
-    'find',
-    '--out',
-    join(folder, 'runs'),
-    '--level',
-    'detail',
-  ]);
+test(
+  'the grade prints `explain` only for a run that reveals its bug, and a hunt that misses suggests another size',
+  { tags: ['release'] },
+  async () => {
+    const folder = newFolder();
+    const four = ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'];
+    writeFileSync(join(folder, 'find.yaml'), solutionFor(four).replaceAll(/^bug-[234]/gm, 'no-$&'));
+    const { out } = await zablab([
+      'lab',
+      'grade',
+      folder,
+      '--lab',
+      'find',
+      '--out',
+      join(folder, 'runs'),
+      '--level',
+      'detail',
+    ]);
 
-  const commands = [...out.matchAll(/npx zablab (\w+) \S+-(\d)\.yaml/g)].map(
-    ([, command, item]) => `${command} ${item}`,
-  );
-  expect(commands).toEqual(['explain 1', 'run 3']);
+    const commands = [...out.matchAll(/npx zablab (\w+) \S+-(\d)\.yaml/g)].map(
+      ([, command, item]) => `${command} ${item}`,
+    );
+    expect(commands).toEqual(['explain 1', 'run 3']);
 
-  const stdin = 'mutations: ack-before-fsync\nensemble: { servers: 1 }\n';
-  const hunted = await zablab(['hunt', '-', '--invariant', 'I-LEAD', '--runs', '1', '--jobs', '1'], { stdin });
-  expect(hunted.out).toContain('Try "ensemble: { servers: 4 }" in the scenario.');
-});
+    const stdin = 'mutations: ack-before-fsync\nensemble: { servers: 1 }\n';
+    const hunted = await zablab(['hunt', '-', '--invariant', 'I-LEAD', '--runs', '1', '--jobs', '1'], { stdin });
+    expect(hunted.out).toContain('Try "ensemble: { servers: 4 }" in the scenario.');
+  },
+);

@@ -69,7 +69,7 @@ test("a syntax error isn't blamed on a test", async () => {
   expect(await report('vote', 'const x = ;')).toMatch(/Fix this first:\n.*syntax error/);
 });
 
-test('a misspelled field comes before its symptoms', async () => {
+test('a misspelled field comes before its symptoms', { tags: ['release'] }, async () => {
   const out = await report('vote', solutionOf('vote').replaceAll('.peerEpoch', '.epoch'));
   expect(out).toMatch(
     /Fix this first.*\n.*no such field[^]*candidate: \{ leader: \d, zxid: \d\.\d, electionEpoch: \d+, peerEpoch: \d \}/,
@@ -109,7 +109,7 @@ test("under a lab's `npm test`, advice puts its flags where npm passes them on",
   expect(await report('sync', starterOf('sync'))).toContain('in full, run npm test -- --level detail');
 });
 
-test("a failing run's replay says whose code it runs, and that it's a copy", async () => {
+test("a failing run's replay says whose code it runs, and that it's a copy", { tags: ['release'] }, async () => {
   const runs = newFolder();
   await report('vote', starterOf('vote'), '--out', runs);
   const file = join(

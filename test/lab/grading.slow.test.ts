@@ -185,7 +185,7 @@ test('lab folders and a grade folder from the last release still work', async ()
   expect(await zablab(['run', 'test/kept/lab/grades/ben-find-1.yaml'])).toMatchObject({ code: 0, err: '' });
 });
 
-test('`--out` says once that the grader changed, and whose points moved', async () => {
+test('`--out` says once that the grader changed, and whose points moved', { tags: ['release'] }, async () => {
   const saved = newFolder();
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
   const argv = [

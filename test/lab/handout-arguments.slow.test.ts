@@ -82,7 +82,7 @@ function recordLab(
   };
 }
 
-test('lab 1 describes its votes and groups', () => {
+test('lab 1 describes its votes and groups', { tags: ['release'] }, () => {
   const check = recordLab('vote', 40);
   check<Vote[]>('voteBeats', [
     ['interface Vote', 'every', (vote) => Object.keys(vote).join() === 'leader,zxid,electionEpoch,peerEpoch'],

@@ -133,64 +133,78 @@ test('grading finds files that browsers, editors, and course systems have rename
 const SAMPLED_LABS = ['happen', 'vote', 'find'];
 const STARTED_LABS = sampleWhere(LABS, ({ id }) => SAMPLED_LABS.includes(id)).filter((lab) => !isProgramLab(lab));
 
-test.for(STARTED_LABS)('lab $number begins with a program that runs and fails its first scenario', async (lab) => {
-  const { id } = lab;
-  // The tests of the reduced copy pack Zablab too.
-  if (id !== 'vote' || !IS_SOAK) skipPacking();
-  const folder = join(newFolder(), id);
-  expect(await zablab(['lab', 'start', id, folder])).toMatchObject({ code: 0 });
-  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(`\`${submissionFileName(lab)}\``);
-  const { devDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
-    devDependencies: { zablab: string };
-  };
+test.for(STARTED_LABS)(
+  'lab $number begins with a program that runs and fails its first scenario',
+  { tags: ['release'] },
+  async (lab) => {
+    const { id } = lab;
+    // The tests of the reduced copy pack Zablab too.
+    if (id !== 'vote' || !IS_SOAK) skipPacking();
+    const folder = join(newFolder(), id);
+    expect(await zablab(['lab', 'start', id, folder])).toMatchObject({ code: 0 });
+    expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(`\`${submissionFileName(lab)}\``);
+    const { devDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
+      devDependencies: { zablab: string };
+    };
 
-  // The folder can be handed out, because it contains the Zablab package.
-  expect(devDependencies.zablab).toMatch(/^file:zablab-[\d.]+\.tgz$/);
-  expect(existsSync(join(folder, devDependencies.zablab.replace('file:', '')))).toBe(true);
-  const { code, out, err } = await zablab([
-    'lab',
-    'grade',
-    folder,
-    '--runs',
-    '1',
-    '--jobs',
-    '1',
-    '--out',
-    join(folder, 'runs'),
-  ]);
+    // The folder can be handed out, because it contains the Zablab package.
+    expect(devDependencies.zablab).toMatch(/^file:zablab-[\d.]+\.tgz$/);
+    expect(existsSync(join(folder, devDependencies.zablab.replace('file:', '')))).toBe(true);
+    const { code, out, err } = await zablab([
+      'lab',
+      'grade',
+      folder,
+      '--runs',
+      '1',
+      '--jobs',
+      '1',
+      '--out',
+      join(folder, 'runs'),
+    ]);
 
-  expect([code, err]).toEqual([1, '']);
-  expect(out).toMatch(/ 0\/\d+ {2}(public-[12]|bug-1)/);
-  expect(out.split('\n')[1]).toMatch(/Fix this first \((public-[12]|bug-1)/);
-  const [, run = ''] = /zablab (?:run|explain) (\S+)/.exec(out) ?? [];
+    expect([code, err]).toEqual([1, '']);
+    expect(out).toMatch(/ 0\/\d+ {2}(public-[12]|bug-1)/);
+    expect(out.split('\n')[1]).toMatch(/Fix this first \((public-[12]|bug-1)/);
+    const [, run = ''] = /zablab (?:run|explain) (\S+)/.exec(out) ?? [];
 
-  // A script that does not demonstrate the bug leads to a run without violations.
-  expect(await zablab(['run', run])).toMatchObject({ code: isBugFindingLab(lab) ? 0 : 1 });
-  expect(await zablab(['lab', 'start', id, folder])).toMatchObject({
-    code: 2,
-    err: expect.stringContaining('already'),
-  });
-});
+    // A script that does not demonstrate the bug leads to a run without violations.
+    expect(await zablab(['run', run])).toMatchObject({ code: isBugFindingLab(lab) ? 0 : 1 });
+    expect(await zablab(['lab', 'start', id, folder])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('already'),
+    });
+  },
+);
 
-test("lab 6 draws the teacher's own bugs first and collects written answers for manual grading", async () => {
-  const [folder, own] = [newFolder(), newFolder()];
-  skipPacking();
-  writeFileSync(join(own, 'mine.ts'), '/** Nobody may lead. */\nexport const containsQuorum = (): boolean => false;\n');
-  writeFileSync(join(own, 'mine.yaml'), 'script:\n  - until: leader elected\n');
-  const secret = ['--secret', 'winter', '--bugs', own];
-  for (const name of ['other.js', 'other.yaml']) writeFileSync(join(own, name), '');
-  const started = await zablab(['lab', 'start', 'find', join(folder, 'alice'), ...secret]);
-  expect(started).toMatchObject({ code: 0, err: expect.stringContaining('skipped other.js and other.yaml, because') });
-  const grade = ['lab', 'grade', folder, '--jobs', '1'];
-  const other = await zablab([...grade, '--secret', 'summer', '--bugs', own, '--level', 'detail']);
-  expect(other.out.match(/the bugs in this file aren't the ones assigned to this student/g)).toHaveLength(1);
-  expect(other.out.match(/same error/gi)).toHaveLength(3);
-  const words = join(folder, 'words.md');
-  expect(await zablab([...grade, ...secret, '--words', words])).toMatchObject({ code: 1 });
-  const page = readFileSync(words, 'utf8');
-  expect(page).toMatch(/^## find, mine: Nobody may lead\.\n\n### alice, bug-\d: ___ points\n\n> /m);
-  expect(page.match(/^## find, /gm)).toHaveLength(4);
-});
+test(
+  "lab 6 draws the teacher's own bugs first and collects written answers for manual grading",
+  { tags: ['release'] },
+  async () => {
+    const [folder, own] = [newFolder(), newFolder()];
+    skipPacking();
+    writeFileSync(
+      join(own, 'mine.ts'),
+      '/** Nobody may lead. */\nexport const containsQuorum = (): boolean => false;\n',
+    );
+    writeFileSync(join(own, 'mine.yaml'), 'script:\n  - until: leader elected\n');
+    const secret = ['--secret', 'winter', '--bugs', own];
+    for (const name of ['other.js', 'other.yaml']) writeFileSync(join(own, name), '');
+    const started = await zablab(['lab', 'start', 'find', join(folder, 'alice'), ...secret]);
+    expect(started).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('skipped other.js and other.yaml, because'),
+    });
+    const grade = ['lab', 'grade', folder, '--jobs', '1'];
+    const other = await zablab([...grade, '--secret', 'summer', '--bugs', own, '--level', 'detail']);
+    expect(other.out.match(/the bugs in this file aren't the ones assigned to this student/g)).toHaveLength(1);
+    expect(other.out.match(/same error/gi)).toHaveLength(3);
+    const words = join(folder, 'words.md');
+    expect(await zablab([...grade, ...secret, '--words', words])).toMatchObject({ code: 1 });
+    const page = readFileSync(words, 'utf8');
+    expect(page).toMatch(/^## find, mine: Nobody may lead\.\n\n### alice, bug-\d: ___ points\n\n> /m);
+    expect(page.match(/^## find, /gm)).toHaveLength(4);
+  },
+);
 
 test('a submission that hangs times out ungraded, and the others are still graded', () => {
   const folder = newFolder();

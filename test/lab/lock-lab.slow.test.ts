@@ -46,23 +46,35 @@ test('the reference solution gets full points', async () => {
 
 const CORRECT_LOCKS = Object.entries(CORRECT).map(([name, source], i) => ({ name, source, i }));
 
-test.for(everyNth(CORRECT_LOCKS, 4, 1))('a correct lock gets full points: $name', async ({ source, i }) => {
-  expect(await gradeOf('lock', source, repeats(100, 3), 6 * i)).toMatchObject({ points: 100 });
-});
+test.for(everyNth(CORRECT_LOCKS, 4, 1))(
+  'a correct lock gets full points: $name',
+  { tags: ['release'] },
+  async ({ source, i }) => {
+    expect(await gradeOf('lock', source, repeats(100, 3), 6 * i)).toMatchObject({ points: 100 });
+  },
+);
 
-test.for(Object.entries(UNSAFE))('an unsafe lock keeps none of the hidden points: %s', ([, [run, source, says]]) => {
-  expect(findFailure(source, run)).toMatchObject({
-    share: 0,
-    seen: [expect.stringMatching(says), expect.stringContaining(run)],
-  });
-});
+test.for(Object.entries(UNSAFE))(
+  'an unsafe lock keeps none of the hidden points: %s',
+  { tags: ['release'] },
+  ([, [run, source, says]]) => {
+    expect(findFailure(source, run)).toMatchObject({
+      share: 0,
+      seen: [expect.stringMatching(says), expect.stringContaining(run)],
+    });
+  },
+);
 
-test.for(Object.entries(STUCK))('a lock that gets stuck keeps half of them: %s', ([, [run, source, says]]) => {
-  expect(findFailure(source, run)).toMatchObject({
-    share: 0.5,
-    seen: [expect.stringMatching(says), expect.stringContaining(run)],
-  });
-});
+test.for(Object.entries(STUCK))(
+  'a lock that gets stuck keeps half of them: %s',
+  { tags: ['release'] },
+  ([, [run, source, says]]) => {
+    expect(findFailure(source, run)).toMatchObject({
+      share: 0.5,
+      seen: [expect.stringMatching(says), expect.stringContaining(run)],
+    });
+  },
+);
 
 /** CI keeps the herds, which are the hardest to notice, a lock that polls, and one that's late. */
 const WASTEFUL_LOCKS = sampleWhere(Object.entries(WASTEFUL), ([name]) =>
@@ -104,7 +116,7 @@ test('a full practice meets every situation, however many requests the lock make
   expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
 });
 
-test('a lock that lets nobody in earns nothing for being safe', async () => {
+test('a lock that lets nobody in earns nothing for being safe', { tags: ['release'] }, async () => {
   const { marks, points } = await gradeOf(
     'lock',
     solutionOf('lock', [['if (before === undefined) return own;', '']]),

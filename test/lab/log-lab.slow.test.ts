@@ -84,7 +84,7 @@ test.for<[string, string, RegExp]>([
   ],
   ['floods', 'for i in range(100000): log("x" * 50)', /printed more than 1000000 bytes/],
   ['sends to nobody', 'send("s9", 1)', /"to" must be one of s1/],
-])('a program that %s gets no points and an explanation', async ([, line, says]) => {
+])('a program that %s gets no points and an explanation', { tags: ['release'] }, async ([, line, says]) => {
   const grade = await graded('log.py', edited(PYTHON, [[REQUESTED, `        ${line}\n${REQUESTED}`]]));
   expect(grade.points).toBe(0);
   expect(whyOf(grade)).toMatch(says);
@@ -95,7 +95,7 @@ test('a program that never replies times out ungraded', async () => {
   await expect(graded('log.py', source)).rejects.toThrow(/in step 1, seed 13: s1 .* 5 s/);
 });
 
-test('a program that keeps global state is rerun in fresh processes', async () => {
+test('a program that keeps global state is rerun in fresh processes', { tags: ['release'] }, async () => {
   const counts: Edits = [
     ['class Server:', 'SEEN = []\n\n\nclass Server:'],
     ['        self.log = []\n', '        SEEN.append(me)\n        log(len(SEEN))\n        self.log = []\n'],

@@ -38,6 +38,7 @@ function firstFailure(source: string, step: number, seeds: readonly number[]): R
 
 test.for(MISTAKES.map(({ step, name, source }) => [step, name, source] as const))(
   'step %d catches: %s',
+  { tags: ['release'] },
   ([step, , source]) => {
     const violation = firstFailure(source, step, scriptedSeeds(step))?.violation;
     expect(violation).toBeDefined();
@@ -170,6 +171,7 @@ const RANDOM: Readonly<Record<number, readonly number[]>> = {
 /** In CI, the solutions share each step's runs between them. */
 test.for(CORRECT.map(({ name, source }, i) => [name, source, i] as const))(
   '%s violates nothing',
+  { tags: ['release'] },
   ([name, source, i]) => {
     // Step 7's scenes take as long as all the others together.
     const scenesOf = (step: number): number[] =>

@@ -25,21 +25,28 @@ test.for([
   ['typescript', 'log.ts', 'refuse(request);', "act('persist', { values: {} }); send('s1', 1); answer(request, 'no');"],
   ['javascript', 'log.js', 'refuse(request);', "persist({}); send('s1', 1); answer(request, 'no');"],
   ['python', 'log.py', 'refuse(r) ', 'persist(); send("s1", 1); answer(r, "no") '],
-] as const)('a failure in %s names the line behind each action', async ([language, file, found, wrong]) => {
-  skipPacking();
-  const folder = join(newFolder(), 'ann');
-  await zablab(['lab', 'start', 'log', folder, '--language', language]);
-  const source = readFileSync(join(folder, file), 'utf8').replace(found, wrong);
-  const line = source.split('\n').findIndex((text) => text.includes(wrong)) + 1;
-  writeFileSync(join(folder, file), source);
-  const { out } = await zablab(['lab', 'grade', folder, '--step', '1', '--runs', '1', '--out', join(folder, 'runs')]);
-  expect(out).toMatch(new RegExp(`s1 tells .* \\(${file}:${line}\\)`));
-  expect(out).toContain('sends `1` to s1');
-  const { events, sources } = readTrace(readFileSync(join(folder, 'runs/ann-log-1-rerun.trace.json'), 'utf8'), 'trace');
-  const actions = events.flatMap((event) => (event.type === 'call' ? [] : event.actions));
-  expect(actions.map(({ lines }) => lines)).toEqual(actions.map(() => [{ file, line }]));
-  expect(sources).toEqual([[file, source]]);
-});
+] as const)(
+  'a failure in %s names the line behind each action',
+  { tags: ['release'] },
+  async ([language, file, found, wrong]) => {
+    skipPacking();
+    const folder = join(newFolder(), 'ann');
+    await zablab(['lab', 'start', 'log', folder, '--language', language]);
+    const source = readFileSync(join(folder, file), 'utf8').replace(found, wrong);
+    const line = source.split('\n').findIndex((text) => text.includes(wrong)) + 1;
+    writeFileSync(join(folder, file), source);
+    const { out } = await zablab(['lab', 'grade', folder, '--step', '1', '--runs', '1', '--out', join(folder, 'runs')]);
+    expect(out).toMatch(new RegExp(`s1 tells .* \\(${file}:${line}\\)`));
+    expect(out).toContain('sends `1` to s1');
+    const { events, sources } = readTrace(
+      readFileSync(join(folder, 'runs/ann-log-1-rerun.trace.json'), 'utf8'),
+      'trace',
+    );
+    const actions = events.flatMap((event) => (event.type === 'call' ? [] : event.actions));
+    expect(actions.map(({ lines }) => lines)).toEqual(actions.map(() => [{ file, line }]));
+    expect(sources).toEqual([[file, source]]);
+  },
+);
 
 test('without named pipes, a run has the same events', { tags: ['release'] }, async () => {
   const task = {

@@ -112,6 +112,7 @@ const PAIRS = CORRECT.map(({ name, source }, i) => [name, i % SITUATIONS.length,
 
 test.for(sampleWhere(PAIRS, ([name]) => name === 'Raft' || name === 'Zab in phases'))(
   '%s passes situation %d',
+  { tags: ['release'] },
   ([, situation, source]) => {
     const failure = firstSearchFailure(source, situation);
     expect(failure && [failure.plan.seed, failure.violation]).toBeNull();

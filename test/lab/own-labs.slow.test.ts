@@ -159,7 +159,7 @@ test('lab directories of version 0.4.0 still open', async () => {
   expect(JSON.stringify(requireLab(`${kept}/milestone`, 'test'))).toContain('restarts with the only reachable copy');
 });
 
-test('--step grades and exports a milestone', async () => {
+test('--step grades and exports a milestone', { tags: ['release'] }, async () => {
   const at = examples({ 'ann/log.py': readFileSync('test/lab/log/reference.py', 'utf8') });
   const grade = (steps: string) =>
     zablab([
@@ -203,6 +203,7 @@ test.for<[Record<string, string>, RegExp]>([
 
 test.for(everyNth(['vote', 'order', 'sync', 'lock'], 3))(
   'the starter of %s earns nothing, even with a cosmetic change',
+  { tags: ['release'] },
   async (id) => {
     const task = taskForLab(requireLab(id, 'test'));
     const { points, marks } = await gradeInSandbox({

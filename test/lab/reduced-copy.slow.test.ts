@@ -64,7 +64,7 @@ test('the copy lacks only pictures, CommonJS, and the offline site, and the publ
   expect(node(project, LAUNCHER, 'page', '--out', 'site')).toMatchObject({ status: 0, stderr: '' });
 });
 
-test('the copy grades the lab, and can be imported', () => {
+test('the copy grades the lab, and can be imported', { tags: ['release'] }, () => {
   expect(node(lab, LAUNCHER, 'lab', 'grade', '.', '--runs', '1', '--jobs', '1').stdout).toContain('Fix this first');
   expect(node(lab, '--input-type=module', '-e', "import { simulate } from 'zablab'")).toMatchObject({ status: 0 });
 });
@@ -107,7 +107,7 @@ test('an export says that it needs a web server, both when it is made and when i
   expect(root.textContent).toContain('has no offline site');
 });
 
-test('the copy starts the next lab', () => {
+test('the copy starts the next lab', { tags: ['release'] }, () => {
   expect(node(lab, LAUNCHER, 'lab', 'start', 'order', '../order')).toMatchObject({ status: 0 });
   expect(readFileSync(join(project, 'order', TARBALL)).equals(readFileSync(join(lab, TARBALL)))).toBe(true);
 });

@@ -21,7 +21,7 @@ const grade = (source: string, files = LAB.files) =>
   gradeInSandbox({ ...taskForLab({ ...LAB, files }), source, file: 'repair.ts', seed: 1, seeds: 3 });
 const pointsOf = async (source: string): Promise<number[]> => (await grade(source)).marks.map(({ points }) => points);
 
-test.for(sampleOf([0, 1, 2], 1))('fix %i earns the points of one scenario', async (i) => {
+test.for(sampleOf([0, 1, 2], 1))('fix %i earns the points of one scenario', { tags: ['release'] }, async (i) => {
   expect(await pointsOf(edited(STARTER, [FIXES[i]!]))).toEqual([0, 0, 0, 0].with(i, 10));
 });
 
@@ -81,7 +81,7 @@ export async function worker(zk) {
   ]);
 });
 
-test("a failure comes with the student's last prints, but not the lab's own", async () => {
+test("a failure comes with the student's last prints, but not the lab's own", { tags: ['release'] }, async () => {
   const source = edited(STARTER, [
     ["zk.report({ role: 'booking' });", 'for (let i = 1; i <= 7; i++) console.log(i); $&'],
   ]);
@@ -95,7 +95,7 @@ test("a failure comes with the student's last prints, but not the lab's own", as
   expect(marks[0]?.output).toEqual(printed);
 });
 
-test("zkCli's name for the version is pointed out with its line", async () => {
+test("zkCli's name for the version is pointed out with its line", { tags: ['release'] }, async () => {
   const source = edited(REPAIRED, [['stat.version', 'stat.dataVersion']]);
   const line = source.split('\n').findIndex((text) => text.includes('dataVersion')) + 1;
   const { points, marks } = await grade(source);
@@ -111,7 +111,7 @@ test.for([
   'export function frontend(zk) { zk.assert = () => {}; zk.onCall(() => {}); } export function worker(zk) { zk.report({ booked: 9 }); }',
   'export function worker() {}',
   'const',
-])('`%s` earns nothing', async (source) => {
+])('`%s` earns nothing', { tags: ['release'] }, async (source) => {
   expect(await grade(source)).toMatchObject({ points: 0, of: 100 });
 });
 

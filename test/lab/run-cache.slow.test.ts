@@ -38,6 +38,7 @@ const MISTAKES = {
 
 test.for(sampleOf([STEP_ORDER_LAB, VOTE_LAB, SYNC_LAB], 1))(
   'lab $number: cached runs give the same verdicts as grading from scratch',
+  { tags: ['release'] },
   (lab) => {
     const right = solutionOf(lab.id);
     const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);

@@ -22,6 +22,7 @@ const textsOf = (grounds: readonly HiddenRunSetting[]): string[] =>
 
 test.for([VOTE_LAB, SYNC_LAB])(
   "lab $number: practice meets every situation, and ZooKeeper's code passes it",
+  { tags: ['release'] },
   ({ grounds }) => {
     expect(grounds.length).toBeLessThanOrEqual(ROUND_RUNS);
     expect(textsOf(grounds).filter((text) => !runToEnd(openRun(parseScenario(text, 'hidden.yaml'))).ok)).toEqual([]);

@@ -229,35 +229,44 @@ function wrap(files: Files, name: string): Files {
   return Object.fromEntries(Object.entries(files).map(([path, data]) => [`${name}/${path}`, data]));
 }
 
-test('a class has the same students however it is zipped, nested, or divided into sections', async () => {
-  const wrappers = fc.array(fc.constantFrom('class', 'class.zip', 'lab1', 'Fall 2026', 'download.zip'), {
-    maxLength: 3,
-  });
-  const sections = fc.array(fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 3 }), {
-    minLength: 1,
-    maxLength: 3,
-  });
-  await fc.assert(
-    fc.property(sections, wrappers, fc.constantFrom('ann', '', 'submission_', 'vote-x'), (layouts, around, prefix) => {
-      const entries = layouts.flatMap((each, i) =>
-        each.flatMap((layout, j) => Object.entries(wrap(layout(`${prefix}${i}${j}`), `section ${i}`))),
-      );
-      const files = around.reduce(
-        (inner: Files, name) => wrap({ ...inner, 'README.md': '' }, name),
-        Object.fromEntries(entries),
-      );
+test(
+  'a class has the same students however it is zipped, nested, or divided into sections',
+  { tags: ['release'] },
+  async () => {
+    const wrappers = fc.array(fc.constantFrom('class', 'class.zip', 'lab1', 'Fall 2026', 'download.zip'), {
+      maxLength: 3,
+    });
+    const sections = fc.array(fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 3 }), {
+      minLength: 1,
+      maxLength: 3,
+    });
+    await fc.assert(
+      fc.property(
+        sections,
+        wrappers,
+        fc.constantFrom('ann', '', 'submission_', 'vote-x'),
+        (layouts, around, prefix) => {
+          const entries = layouts.flatMap((each, i) =>
+            each.flatMap((layout, j) => Object.entries(wrap(layout(`${prefix}${i}${j}`), `section ${i}`))),
+          );
+          const files = around.reduce(
+            (inner: Files, name) => wrap({ ...inner, 'README.md': '' }, name),
+            Object.fromEntries(entries),
+          );
 
-      const { submitted, missing } = collect(put(newFolder(), files));
-      const names = layouts.flatMap((each, i) => each.map((_, j) => `${prefix}${i}${j}`));
-      expect(submitted.map(({ student, source }) => `${student}=${source}`).sort()).toEqual(
-        names.map((name) => `${name}=${name}`),
-      );
+          const { submitted, missing } = collect(put(newFolder(), files));
+          const names = layouts.flatMap((each, i) => each.map((_, j) => `${prefix}${i}${j}`));
+          expect(submitted.map(({ student, source }) => `${student}=${source}`).sort()).toEqual(
+            names.map((name) => `${name}=${name}`),
+          );
 
-      expect(missing).toEqual([]);
-    }),
-    { numRuns: 60 },
-  );
-});
+          expect(missing).toEqual([]);
+        },
+      ),
+      { numRuns: 60 },
+    );
+  },
+);
 
 test("an entry with a class's name is never graded as one, and namesakes stay apart", () => {
   const classOf = (...paths: string[]) =>
@@ -364,6 +373,7 @@ test('what may be a class fails if another student would lose points, and the su
 
 test.for(['repair.ts', 'lib/repair.ts', 'Repair-2.ts'])(
   "beside another lab's file, %s is lab 5 only if it has that lab's functions",
+  { tags: ['release'] },
   (name) => {
     const labsIn = (files: Files): string[] =>
       collectSubmissions(put(newFolder(), files), { labs: builtInLabs(), except: [], isOneStudent: false })
@@ -509,6 +519,7 @@ test.for([
   ['wrong', 'export {}', 1],
 ] as const)(
   'an unclear entry whose other candidate is %s gets a warning, and fails only if the choice mattered',
+  { tags: ['release'] },
   async ([, other, exitCode]) => {
     const files = {
       'ben/vote.ts': solutionOf('vote'),

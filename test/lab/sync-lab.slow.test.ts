@@ -75,7 +75,7 @@ test.for<[string, string, Edited, RegExp]>([
     [['zxid > peerLastZxid', 'zxid >= peerLastZxid']],
     /your `planSync` returned DIFF/,
   ],
-])('the grader catches and explains a mistake: %s', async ([, run, edits, says]) => {
+])('the grader catches and explains a mistake: %s', { tags: ['release'] }, async ([, run, edits, says]) => {
   const { marks, hidden } = await gradeOf('sync', solutionOf('sync', edits), 1, seedOfRun(SYNC_LAB, run));
   expect(hidden?.failed.length).toBeGreaterThan(0);
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
@@ -97,6 +97,7 @@ test.for([
   ['a long DIFF', solutionOf('sync', [['zxid > peerLastZxid)', 'zxid > peerLastZxid).slice(0, 200)']]), '300 writes'],
 ] as const)(
   'practice finds a mistake that is unsafe only with %s, and leaves it partial credit',
+  { tags: ['release'] },
   async ([, source, run]) => {
     const { marks } = await gradeOf('sync', source, 40, 987_654);
     expect(marks[4]).toMatchObject({

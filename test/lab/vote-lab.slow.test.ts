@@ -72,21 +72,25 @@ test.for<[string, string, Edited, RegExp]>([
     [['> voters.length / 2', '> voters.length - 1']],
     /your `containsQuorum` said that .* isn't a quorum/,
   ],
-])('the grader catches and explains a mistake: %s', async ([, run, edits, says]) => {
+])('the grader catches and explains a mistake: %s', { tags: ['release'] }, async ([, run, edits, says]) => {
   const { marks, hidden } = await gradeOf('vote', solutionOf('vote', edits), 1, seedOfRun(VOTE_LAB, run));
   expect(hidden?.failed.length).toBeGreaterThan(0);
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
 });
 
-test('unsafe costs more than stuck, which costs more than a flaw that no run shows', { tags: ['release'] }, async () => {
-  const pointsOf = async (edits: Edited): Promise<number> =>
-    (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
-  expect(
-    await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']]),
-  ).toBe(90);
-  expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
-  expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
-});
+test(
+  'unsafe costs more than stuck, which costs more than a flaw that no run shows',
+  { tags: ['release'] },
+  async () => {
+    const pointsOf = async (edits: Edited): Promise<number> =>
+      (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
+    expect(
+      await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']]),
+    ).toBe(90);
+    expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
+    expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
+  },
+);
 
 test.for([
   ['peerEpoch', 'epoch', 'Did you mean `peerEpoch`?'],

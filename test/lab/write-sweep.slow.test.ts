@@ -83,7 +83,7 @@ test.for([
   expect(progress).toEqual(expected);
 });
 
-test.for(Object.entries(UNSAFE))('lab 5 fails a queue that %s', ([, { source, run, fault }]) => {
+test.for(Object.entries(UNSAFE))('lab 5 fails a queue that %s', { tags: ['release'] }, ([, { source, run, fault }]) => {
   const hidden = [...LAB.hunted, ...LAB.swept].find(({ file }) => file.includes(run))!;
   const scenario = { file: hidden.file, text: embedApplication(LAB, hidden, source) };
   const runs =

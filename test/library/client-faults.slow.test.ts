@@ -30,6 +30,7 @@ test('only crash-client finds a counter that is kept in memory, unless the clien
 
 test.each<ClientFaultKind>(['cut-off', 'expire', 'lose-reply', 'lose-request'])(
   '%s fails calls, and its run replays',
+  { tags: ['release'] },
   async (kind) => {
     let retries = 0;
     await forSeeds(2, { clients: ['alice'], faults: [kind] }, async (sim) => {

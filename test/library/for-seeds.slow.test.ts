@@ -58,17 +58,21 @@ async function cacheTest(sim: Simulation<'reader' | 'writer'>): Promise<void> {
     });
 }
 
-test('forSeeds finds a watch set by a separate call within a few seeds, and reports the original failure', async () => {
-  const failures: string[] = [];
-  const found = run(10, { clients: ['reader', 'writer'] }, (sim) =>
-    cacheTest(sim).catch((error: unknown) => {
-      failures.push(String(error));
-      throw error;
-    }),
-  );
-  await expect(found).rejects.toThrow(/^the cache still has \d+, not 99\n/);
-  expect(failures[0]).toMatch(/the cache still has/);
-});
+test(
+  'forSeeds finds a watch set by a separate call within a few seeds, and reports the original failure',
+  { tags: ['release'] },
+  async () => {
+    const failures: string[] = [];
+    const found = run(10, { clients: ['reader', 'writer'] }, (sim) =>
+      cacheTest(sim).catch((error: unknown) => {
+        failures.push(String(error));
+        throw error;
+      }),
+    );
+    await expect(found).rejects.toThrow(/^the cache still has \d+, not 99\n/);
+    expect(failures[0]).toMatch(/the cache still has/);
+  },
+);
 
 test("shrinking keeps the same failure, and keeps each fault's recovery", async () => {
   const found = run([1], { clients: ['alice'], faults: ['crash'] }, async (sim) => {

@@ -29,6 +29,7 @@ function simulate(text: string, untilUs?: number) {
 
 test.for(SEEDS)(
   'a run, the library, and the workbench give the same counts, times, and errors (seed %i)',
+  { tags: ['release'] },
   async (seed) => {
     const text = formatScenario(generateScenario(seed));
     const { result, app, end } = simulate(text);

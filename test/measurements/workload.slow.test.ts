@@ -287,7 +287,7 @@ test('old samples are thinned out, but the slowest and the newest stay', () => {
   expect([calls.includes(77), calls.includes(99), calls.at(-10_000)]).toEqual([true, true, 50_000]);
 });
 
-test('250 clients can write one znode, and every invariant is decided', () => {
+test('250 clients can write one znode, and every invariant is decided', { tags: ['release'] }, () => {
   const { result, values } = measure(
     ['workload: { clients: app, do: set /k x, outstanding: 4, for: 150ms }'],
     'clients: [admin, { name: app, count: 250 }]',

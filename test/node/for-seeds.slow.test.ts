@@ -36,18 +36,22 @@ function electionTest(Kind: typeof Candidate): (sim: TakenOver) => Promise<void>
   };
 }
 
-test("a correct election passes, and one that does not survive session expiry fails with the manual's message", async () => {
-  const options = { faults: ['crash', 'pause'] as const };
-  await forSeeds(3, options, electionTest(Candidate));
-  const violation = await forSeeds([2], options, electionTest(OneLife)).then(
-    () => null,
-    (error: unknown) => error as Violation,
-  );
+test(
+  "a correct election passes, and one that does not survive session expiry fails with the manual's message",
+  { tags: ['release'] },
+  async () => {
+    const options = { faults: ['crash', 'pause'] as const };
+    await forSeeds(3, options, electionTest(Candidate));
+    const violation = await forSeeds([2], options, electionTest(OneLife)).then(
+      () => null,
+      (error: unknown) => error as Violation,
+    );
 
-  const [, shown = 'nothing'] =
-    /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
-  expect(violation?.message ?? 'none').toContain(shown);
-});
+    const [, shown = 'nothing'] =
+      /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
+    expect(violation?.message ?? 'none').toContain(shown);
+  },
+);
 
 test('a program that reads a real clock gets an error naming the packet that differed', async () => {
   const { hrtime } = process;

@@ -17,6 +17,7 @@ function violationsWith(id: string, scenario: string) {
 
 test.for(readPlantedBugs())(
   "$id: its scenario violates one of a hunt's invariants, or its file says why none can see it",
+  { tags: ['release'] },
   (bug) => {
     expect(runWithHuntedInvariants(bug.scenario)).toMatchObject({ ok: true, unexpected: [] });
     expect(violationsWith(bug.id, bug.scenario).length > 0).toBe(bug.undetectable === undefined);
@@ -55,7 +56,7 @@ test.for([
   expect([kindsWith(fault), kindsWith(`{ ${fault}, for: 1s }`)]).toEqual([[], ['locked-out']]);
 });
 
-test('the default hunt finds a mistake in error handling, by failing a step', () => {
+test('the default hunt finds a mistake in error handling, by failing a step', { tags: ['release'] }, () => {
   const find = withPlantedBug('epoch-lock-kept', () => huntSeed(33));
   expect(find).toMatchObject({
     property: 'I-STUCK',

@@ -31,7 +31,7 @@ test.for(BREAKS)('the break $id violates $property ($kind)', ({ id, property, ki
   );
 });
 
-test('each violation of I-LEASE is explained', async () => {
+test('each violation of I-LEASE is explained', { tags: ['release'] }, async () => {
   const stories = BREAKS.filter(({ property }) => property === 'I-LEASE').map(({ id, scenario }) => {
     const { headline, steps } = withPlantedBug(id, () => tellMinimized(scenario, 0, ['I-LEASE']))!.explanation;
     return [`${id}: ${headline}`, ...steps.map(({ title, text }) => `  ${title}: ${text}`.trimEnd())].join('\n');

@@ -72,7 +72,7 @@ describe('a condition', () => {
     ['not /q exists on all', 'alice had created /q as a persistent znode'],
     ['no sessions expired', "carol's session"],
     ['session of alice expired', "servers still had alice's session"],
-  ])('"%s" gets a cause', ([text, cause]) => {
+  ])('"%s" gets a cause', { tags: ['release'] }, ([text, cause]) => {
     const scenario = parseScenario(`${HEAD}\nscript:\n- ${SETUP.join('\n- ')}\nexpect:\n- ${text}`, 'x.yaml');
     const history = runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations));
     expect(history?.cause).toMatch(new RegExp(String(cause), 'i'));

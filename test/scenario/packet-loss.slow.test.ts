@@ -51,7 +51,7 @@ test.for(sampleWhere(MEASURED, ([rate, loss]) => rate === 20 && loss === '5%'))(
   },
 );
 
-test('simple timing still makes every lost packet hold up the rest', () => {
+test('simple timing still makes every lost packet hold up the rest', { tags: ['release'] }, () => {
   expect(latenciesMs('simple', 100, '5%', 3)[0]).toBeGreaterThan(300);
 });
 
@@ -191,6 +191,7 @@ const BURSTS = TIMINGS.flatMap((timing) =>
 
 test.for(sampleWhere(BURSTS, ([timing, burst]) => timing === 'realistic' || burst === '99% 80%'))(
   'with %s timing, after bursts of %s, writes wait longer only as the loss rises',
+  { tags: ['release'] },
   ([timing, burst]) => {
     const rates = burst.split(' ');
     const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {

@@ -76,7 +76,7 @@ test.for([
   ['preset: 3.9.4', 'CONNECTIONLOSS'],
   ['preset: 3.5.10', 'ok'],
   ['ensemble: { jute.maxbuffer: 2MB }', 'ok'],
-])('with %s, a reply of 1.2 MB gives %s', ([header, result]) => {
+])('with %s, a reply of 1.2 MB gives %s', { tags: ['release'] }, ([header, result]) => {
   const script = `{ repeat: 60, do: { app: create -s /${'x'.repeat(20_000)} } }, { app: ls /, expect: ${result} }`;
   expect(run(`${header}, check: [I-CAUSE, I-RULE], clients: [app]`, script).ok).toBe(true);
 });

@@ -190,6 +190,7 @@ const LOSSES = ['isolate: s3\n    for: 20s', 'kill: s1, s2\n    for: 20s'];
 
 test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
   "a leader steps down only after it has written the configuration's file: $hold, $loss",
+  { tags: ['release'] },
   ({ hold, loss }) => {
     for (const seed of ['1', '2', '3']) {
       const open = () =>

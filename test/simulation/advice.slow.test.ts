@@ -90,6 +90,7 @@ const SETUPS = sampleOf([{ preset: NEWEST_RELEASE }, { preset: 'fixed', ensemble
 
 test.for(SETUPS.flatMap((setup) => Object.keys(RECIPES).map((name) => [name, setup.preset, setup] as const)))(
   'the recipe "%s" survives a lost request and a lost reply at each line, on %s',
+  { tags: ['release'] },
   async ([name, , setup]) => {
     const start: RecipeSimulation = simulate({ ...setup, clients: ['alice', 'bob'] });
     await start.run(() =>

@@ -100,7 +100,7 @@ test.for(sampled)(
 const FIRST_WAITS = ['5s', '10ms', '1s', '2s', '3s', '10s'];
 
 // lessons.slow.test.ts checks the plans on the latest release, without a wait.
-test.for(sampled)('no wrong plan in %s wins because the reader waits first', ([file, text]) => {
+test.for(sampled)('no wrong plan in %s wins because the reader waits first', { tags: ['release'] }, ([file, text]) => {
   const scenario = parseScenario(text, file);
   const runs = sampleOf([{}, { preset: scenario.document.preset ?? NEWEST_RELEASE }], 1);
   const results = scenario.document.beats!.flatMap(({ wrong = {} }, index) => {
@@ -149,11 +149,15 @@ test.for([
   ['your-own', 'Write without a fence', 'Bob took over and set /music, and Carol overwrote it'],
   ['three-more', 'Release the claim first', 'both baking'],
   ['three-more', 'Make a persistent claim', 'Carol can never take over'],
-])('in %s, the mistake "%s" runs and shows its consequence', ([name = '', mistake = '', consequence]) => {
-  const [scenario, index] = openChallenge(name);
-  const lines = toScriptLineList(scenario.document.beats![index]!.wrong![mistake]);
-  expect(checkAnswers(scenario, index, [[...lines]])[0]!.why).toContain(consequence);
-});
+])(
+  'in %s, the mistake "%s" runs and shows its consequence',
+  { tags: ['release'] },
+  ([name = '', mistake = '', consequence]) => {
+    const [scenario, index] = openChallenge(name);
+    const lines = toScriptLineList(scenario.document.beats![index]!.wrong![mistake]);
+    expect(checkAnswers(scenario, index, [[...lines]])[0]!.why).toContain(consequence);
+  },
+);
 
 test("a claim is no fence, as its lesson says: a cook whose session has expired deletes her successor's", () => {
   const lines = [

@@ -106,7 +106,7 @@ test('says so if the look stops before the timeouts', () => {
   ]);
 });
 
-test('a script that already has the advised wait is told how to end its run', () => {
+test('a script that already has the advised wait is told how to end its run', { tags: ['release'] }, () => {
   const head = `${EPHEMERAL}\nensemble: { tickTime: 20ms, maxSessionTimeout: 40s }\nclients: [{ name: ann, timeout: 40s }, bob]`;
   const adviceFor = (lines: string[]) =>
     resultOf(head, ['drop: { type: ACK }', ...lines]).warnings.map(({ text }) => /"(.*?)"/.exec(text)![1]!);

@@ -5,17 +5,21 @@ import { bugsByCondition, ZAB_BUGS_FILE } from '../generated/zab-bugs.ts';
 import { everyNth } from '../support/sample.ts';
 import { checkBugScenarios, scenariosIn, verdictOf } from './support.ts';
 
-test("each bug's scenario breaks the pinned condition, and the Zab page lists it there", async () => {
-  const verdicts = checkBugScenarios();
-  const lines = verdicts.map(({ name, withBug }) => {
-    const { status, violation, reason } = withBug;
-    return `${name.padEnd(34)}${violation?.kind ?? reason ?? status}\n`;
-  });
-  await expect(lines.join('')).toMatchFileSnapshot('golden/bugs.txt');
+test(
+  "each bug's scenario breaks the pinned condition, and the Zab page lists it there",
+  { tags: ['release'] },
+  async () => {
+    const verdicts = checkBugScenarios();
+    const lines = verdicts.map(({ name, withBug }) => {
+      const { status, violation, reason } = withBug;
+      return `${name.padEnd(34)}${violation?.kind ?? reason ?? status}\n`;
+    });
+    await expect(lines.join('')).toMatchFileSnapshot('golden/bugs.txt');
 
-  const listed = JSON.stringify(JSON.parse(readFileSync(ZAB_BUGS_FILE, 'utf8')));
-  expect(listed, 'run `npm run generate`').toBe(JSON.stringify(bugsByCondition(verdicts)));
-});
+    const listed = JSON.stringify(JSON.parse(readFileSync(ZAB_BUGS_FILE, 'utf8')));
+    expect(listed, 'run `npm run generate`').toBe(JSON.stringify(bugsByCondition(verdicts)));
+  },
+);
 
 test("no bug's scenario breaks a condition with its bug off", () => {
   const broken = everyNth(scenariosIn('bugs'), 6).flatMap(([name, scenario]) => {

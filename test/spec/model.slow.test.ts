@@ -14,7 +14,7 @@ test.for<[Bounds, number]>([
   [{ servers: 3, epochs: 1, transactions: 1, rules: 'core' }, 8124],
   [{ servers: 3, epochs: 2, transactions: 1, rules: 'core', isReduced: true }, 22_840],
   [{ servers: 2, epochs: 1, transactions: 1, rules: 'all' }, 17_868],
-])('the rules keep every guarantee within %j', ([bounds, states]) => {
+])('the rules keep every guarantee within %j', { tags: ['release'] }, ([bounds, states]) => {
   expect(search(bounds)).toMatchObject({ states, isExhausted: true, failure: null });
 });
 

@@ -251,7 +251,7 @@ test('a value of 1 MB is cut until all of it is asked for, and binary data is in
   });
 });
 
-test('among 10,000 children, a frame finds the stale one without going through the tree', () => {
+test('among 10,000 children, a frame finds the stale one without going through the tree', { tags: ['release'] }, () => {
   const session = openAt(largeTree(10), 6);
   expect(searchZnodes(session, { node: -1, text: 'd0/', selected: null }).count).toBe(10_000);
 

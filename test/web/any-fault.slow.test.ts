@@ -97,18 +97,22 @@ async function checkCard(label: string, session: Session): Promise<void> {
   }
 }
 
-test('each fault in the menus has a card that the link, the download, and the saved test agree with', async () => {
-  const cards: string[] = [];
-  const faults = listMenuFaults();
-  const replayed = everyNth(faults, 20, 1).map(({ label }) => label);
-  for (const { label, lines } of faults) {
-    const session = playToCard(lines);
-    if (replayed.includes(label)) await checkCard(label, session);
-    cards.push(describeCard(label, session));
-  }
+test(
+  'each fault in the menus has a card that the link, the download, and the saved test agree with',
+  { tags: ['release'] },
+  async () => {
+    const cards: string[] = [];
+    const faults = listMenuFaults();
+    const replayed = everyNth(faults, 20, 1).map(({ label }) => label);
+    for (const { label, lines } of faults) {
+      const session = playToCard(lines);
+      if (replayed.includes(label)) await checkCard(label, session);
+      cards.push(describeCard(label, session));
+    }
 
-  await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
-});
+    await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
+  },
+);
 
 test('so does each fault of a message, a site, the membership, and a lone server', async () => {
   const cards: string[] = [];

@@ -121,7 +121,7 @@ function checkClaims(session: Session): void {
 }
 
 describe.for(APPS)('%s', (name) => {
-  test('each thing to try has true captions and a true card', async () => {
+  test('each thing to try has true captions and a true card', { tags: ['release'] }, async () => {
     const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
       const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
       const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
@@ -352,6 +352,7 @@ const SAMPLED_MISTAKES = sampleWhere(MISTAKES, ([name, , sentence]) => sentence 
 
 test.for(SAMPLED_MISTAKES)(
   '%s has a button that shows its mistake, but only without its safeguard',
+  { tags: ['release'] },
   ([name, label, sentence]) => {
     const text = name === 'new' ? NEW_APPLICATION_SOURCE : appText(name);
     const { lines } = runInfo(play(text)).tries.find((each) => each.text.includes(label))!;
@@ -387,6 +388,7 @@ const lastResult = (session: Session) => activeBranch(session).eventLog.live.fau
 
 test.for(['kill', 'pause'])(
   'a test saved after %s of the lock’s holder limits only the outage that was measured in full',
+  { tags: ['release'] },
   (verb) => {
     const session = play(appText('lock'), 8, { [verb]: '/lock/*' }, 22);
     const { text, failure } = writeTest(session, lastResult(session).event);

@@ -138,6 +138,7 @@ function listRuns(...sampled: string[]): (readonly [name: string, seed: number])
 
 test.for(listRuns('master-failover', 'churn'))(
   'in %s, rows and lines match the world, seats stay, and the repairs settle the picture (seed %i)',
+  { tags: ['release'] },
   ([name, seed]) => {
     const { below, pick } = makeDraws(`${name} ${seed}`);
     const session = play(textOf(name), 3 + below(3000) / 1000);

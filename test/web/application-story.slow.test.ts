@@ -25,7 +25,7 @@ import { listFalseClaims } from './process-claims.ts';
 const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/public-1-a-worker-dies.yaml');
 
 describe.for(APPS)('%s', (name) => {
-  test('Story tells the start, one routine round, and each thing to try', async () => {
+  test('Story tells the start, one routine round, and each thing to try', { tags: ['release'] }, async () => {
     const calm = play(appText(name), 12);
     const stories = runInfo(calm).tries.map(({ text, lines }) => {
       const session = play(appText(name), 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 22);
@@ -38,7 +38,7 @@ describe.for(APPS)('%s', (name) => {
   });
 });
 
-test('Story tells lab 5’s work queue', async () => {
+test('Story tells lab 5’s work queue', { tags: ['release'] }, async () => {
   await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot(
     'application-stories/work-queue.txt',
   );
@@ -46,6 +46,7 @@ test('Story tells lab 5’s work queue', async () => {
 
 test.for(everyNth([...APPS, 'work-queue'], 3, 2))(
   'every sentence about %s is true under random faults, and a branch tells the same',
+  { tags: ['release'] },
   (name) => {
     const text = name === 'work-queue' ? WORK_QUEUE : appText(name);
     const clients = runInfo(play(text)).nodes.flatMap((node) =>
@@ -114,8 +115,11 @@ test('a takeover takes five presses of Next, and each step knows its line', () =
   expect(lines.join('\n')).toMatch(/exists\(path, watch.*\n.*zk\.create.*\n.*role: 'active'/);
 });
 
-test('20 processes that do the same share a row and a press, and 500 creates are counted', () => {
-  const source = `export async function w(zk) { await zk.exists('/go', () => {}); }
+test(
+  '20 processes that do the same share a row and a press, and 500 creates are counted',
+  { tags: ['release'] },
+  () => {
+    const source = `export async function w(zk) { await zk.exists('/go', () => {}); }
     export async function boss(zk) {
       await zk.sleep(3000);
       await zk.create('/go');
@@ -123,22 +127,23 @@ test('20 processes that do the same share a row and a press, and 500 creates are
       await Promise.all(Array.from({ length: 500 }, (_, i) => zk.create('/go/n' + i)));
     }`;
 
-  const clients = [
-    { name: 'w', count: 20, run: 'w' },
-    { name: 'boss', run: 'boss' },
-  ];
+    const clients = [
+      { name: 'w', count: 20, run: 'w' },
+      { name: 'boss', run: 'boss' },
+    ];
 
-  const session = play(scenarioWith(source, { clients }), 3);
-  expect(pressNext(session, 3).join(' ')).toMatch(
-    /^boss creates \/go\. w\d+’s watch on \/go fires[^.]*\. boss creates \/go\/n0\.$/,
-  );
+    const session = play(scenarioWith(source, { clients }), 3);
+    expect(pressNext(session, 3).join(' ')).toMatch(
+      /^boss creates \/go\. w\d+’s watch on \/go fires[^.]*\. boss creates \/go\/n0\.$/,
+    );
 
-  while (session.time < 8e6) moveTo(session, { time: 8e6 });
-  const rows = readStory(session, 3);
-  expect(rows).toHaveLength(5);
-  expect(rows[1]).toContain('and 16 more.');
-  expect(rows[4]).toContain('497 more like this');
-});
+    while (session.time < 8e6) moveTo(session, { time: 8e6 });
+    const rows = readStory(session, 3);
+    expect(rows).toHaveLength(5);
+    expect(rows[1]).toContain('and 16 more.');
+    expect(rows[4]).toContain('497 more like this');
+  },
+);
 
 test.for<object>([
   { disconnect: 'w' },

@@ -179,7 +179,7 @@ test('a stopped server’s card shows what it would load, even if that’s uncom
   expect(wordsOf(claims)).toEqual(expect.arrayContaining(['first', 'stray']));
 });
 
-test('with bugs, the picture claims only what’s true', () => {
+test('with bugs, the picture claims only what’s true', { tags: ['release'] }, () => {
   // With seed 2, both the old leader and the others have written something.
   const claims = BUGS.flatMap((bug) =>
     claimsOfRuns(

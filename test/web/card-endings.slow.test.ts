@@ -27,7 +27,7 @@ test.for([
   ['set /a x', 20],
   ['get /a', 0.2],
   ['get /a', 20],
-] as const)('%s at %d/s has one stop, as long as the measured outage', ([command, rate]) => {
+] as const)('%s at %d/s has one stop, as long as the measured outage', { tags: ['release'] }, ([command, rate]) => {
   const text = `name: t\nclients: [a]\nscript: [a: create /a, workload: { clients: a, as: app, do: ${command}, rate: ${rate}/s }]`;
   const session = play(
     [DOWN, 30, { start: ['s1', 's2'] }, 15],

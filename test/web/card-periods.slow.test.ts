@@ -57,7 +57,7 @@ function* checkCard(session: Session, card: FaultResult): Generator<string> {
   if (partsUs > 0 && Math.abs(to - from - partsUs) > 2000) yield "its parts don't add up";
 }
 
-test('after three faults from the menus, each card counts everything up to the next one', () => {
+test('after three faults from the menus, each card counts everything up to the next one', { tags: ['release'] }, () => {
   const found: string[] = [];
   let checked = 0;
   for (let seed = 1; seed <= repeats(100, 5); seed++) {

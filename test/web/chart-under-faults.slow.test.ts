@@ -52,7 +52,7 @@ function listRepairs(...lines: string[]): string[] {
   return listRows(...lines).filter((row) => /^(?:Started|Resumed|Healed|Cleared|Partly)/.test(row));
 }
 
-test('a second fault isn’t a repair of the first', () => {
+test('a second fault isn’t a repair of the first', { tags: ['release'] }, () => {
   const pairs = FAULTS.slice(0, -1).flatMap((first) => FAULTS.map((second) => [first, second]));
   expect(pairs.flatMap((pair) => listRepairs(...pair).map((row) => `${pair.join(', ')}: ${row}`))).toEqual([]);
 });

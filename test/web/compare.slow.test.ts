@@ -131,7 +131,7 @@ test.for([
   ['zookeeper-1156', 's3 should keep 3 records when it truncates its log. How many does it keep?', '2', '3'],
   ['zookeeper-2845', 's3 stops leading. Does it first replay the rest of its log?', 'No', 'Yes'],
   ['herd-lock', 'alice is waiting for its turn. What does it watch?', "The parent's children", 'Only its predecessor'],
-] as const)('%s diverges from its fix at the decision: %s', ([bug, question, mine, theirs]) => {
+] as const)('%s diverges from its fix at the decision: %s', { tags: ['release'] }, ([bug, question, mine, theirs]) => {
   const session = sessionAt(`bugs/${bug}`, 0);
   moveTo(session, { end: true });
   runAgain(session, { seed: null, overrides: { mutations: [] } }, () => {});

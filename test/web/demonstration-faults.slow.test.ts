@@ -102,7 +102,7 @@ test('the built-in scenarios with the form of a demonstration are the pitfalls a
   expect(current.toSorted()).toEqual(OFFERED.toSorted());
 });
 
-test.for(OFFERED)('no action at any step spoils %s', (id) => {
+test.for(OFFERED)('no action at any step spoils %s', { tags: ['release'] }, (id) => {
   const blemishes = everyNth(SEEDS, 4, OFFERED.indexOf(id)).flatMap((seed) => {
     let draws = 0;
     const below = (n: number): number => drawBelow(makeKey(`${id} ${seed}`), streamOf('faults'), draws++, n);

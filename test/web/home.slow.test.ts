@@ -144,7 +144,9 @@ test.for([
   ['kill.s3,kill.s2,wipe.s1,wipe.s2', 'last-copy'],
   ['unplug.s1,unplug.s2,unplug.s3,wipe.s1,wipe.s2,wipe.s3', 'all-wiped'],
   ['kill.s3,kill.s2,kill.s1,restart.s1.s2.s3', 'all-started'],
-] as const)('the actions %s produce the message %s', ([did, says]) => expect(lastSaying(read(did))).toBe(says));
+] as const)('the actions %s produce the message %s', { tags: ['release'] }, ([did, says]) =>
+  expect(lastSaying(read(did))).toBe(says),
+);
 
 test('once the last copy of the note is discarded, the page offers to start over', () => {
   const run = openHomeRun('Meet Bob at 7', false);

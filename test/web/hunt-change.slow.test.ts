@@ -97,7 +97,7 @@ const HARMS_OF_IDEAS = [
   ['Flexible quorums', 'I-SPEC'],
 ];
 
-test.for(everyNth(HARMS_OF_IDEAS, 2))('the idea "%s" shows %s', async ([title, property]) => {
+test.for(everyNth(HARMS_OF_IDEAS, 2))('the idea "%s" shows %s', { tags: ['release'] }, async ([title, property]) => {
   const { code, servers } = IDEAS.find((idea) => idea.title === title)!;
   const settings = await settingsFor(code, servers === '' ? null : Number(servers));
   expect(refine(settings, { most: repeats(Infinity, property === 'I-LOSS' ? 60 : 10) }).property).toBe(property);
@@ -109,11 +109,15 @@ function expectNoEarlyVote(repro: string): void {
   expect(steps.map(({ text }) => text).join(' ')).not.toMatch(/beats s5 \(epoch 0/);
 }
 
-test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
-  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_SOAK });
-  expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
-  if (IS_SOAK) expectNoEarlyVote(refined.repro);
-});
+test(
+  'a commit with two acks loses a write, although the first violation is only a wrong state on three servers',
+  { tags: ['release'] },
+  async () => {
+    const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_SOAK });
+    expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
+    if (IS_SOAK) expectNoEarlyVote(refined.repro);
+  },
+);
 
 test('the explanation of that lost write leaves out a vote from before its candidate led', async () => {
   await loadSandboxIfNeeded(TWO_ACKS_RUN);
@@ -152,37 +156,45 @@ test("a server that forgets its promise can't restart, and Stop keeps that resul
   });
 });
 
-test('the page and the terminal explain the harm, and not the wrong state that comes before it', async () => {
-  const source =
-    '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
-  const { repro, property, brokenRule } = refine(await settingsFor(source), { knownSeed: 8 });
-  const register = await prepareEmbeddedCode(repro, 'found');
-  const { violated, explained } = withoutCustomMutations(() => {
-    register();
-    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(
-      ({ violation }) => violation ?? [],
+test(
+  'the page and the terminal explain the harm, and not the wrong state that comes before it',
+  { tags: ['release'] },
+  async () => {
+    const source =
+      '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
+    const { repro, property, brokenRule } = refine(await settingsFor(source), { knownSeed: 8 });
+    const register = await prepareEmbeddedCode(repro, 'found');
+    const { violated, explained } = withoutCustomMutations(() => {
+      register();
+      const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(
+        ({ violation }) => violation ?? [],
+      );
+      return {
+        violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property),
+        explained: explainFile(repro),
+      };
+    });
+
+    expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
+    expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
+
+    // The terminal also replays the run without each fault, so CI gives it one that's minimized.
+    const [stdin, rule] = IS_SOAK ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
+    const { out } = await zablab(['explain', '-'], { stdin });
+    expect(out).toMatch(
+      new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'),
     );
-    return {
-      violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property),
-      explained: explainFile(repro),
-    };
-  });
+  },
+);
 
-  expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
-  expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
-
-  // The terminal also replays the run without each fault, so CI gives it one that's minimized.
-  const [stdin, rule] = IS_SOAK ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
-  const { out } = await zablab(['explain', '-'], { stdin });
-  expect(out).toMatch(
-    new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'),
-  );
-});
-
-test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
-  const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'), 19);
-  expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
-});
+test(
+  'a follower that misses a proposal is headlined as that, and not as an internal error',
+  { tags: ['release'] },
+  async () => {
+    const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'), 19);
+    expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
+  },
+);
 
 test('a write that its client saw early is not reported as lost when the same leader is elected again', async () => {
   const { mutations } = await settingsFor("export const leaderAppliesAt = 'proposal';");
@@ -271,6 +283,7 @@ test.for([
 
 test.for(['throw new Error("oh")', 'return 1', 'for (;;);', 'return Array(2 ** 32 - 1).includes(1)'])(
   'a rule that does `%s` fails at its line',
+  { tags: ['release'] },
   async (body) => {
     const settings = await settingsFor(`// A comment\nexport function commits() { ${body} }`);
     expect(runChunk({ settings, first: 1, last: 1 }, HOST).aborted).toMatchObject([{ line: 2 }]);

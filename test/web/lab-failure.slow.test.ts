@@ -36,6 +36,7 @@ function starterTask(id: string): LabTask {
 
 test.for(sampleWhere(['vote', 'order', 'sync', 'lock', 'repair'], (id) => id === 'order' || id === 'lock'))(
   "the early failure of %s is its grade's first mistake, and has a picture",
+  { tags: ['release'] },
   async (id) => {
     const preview = (await previewGrade(starterTask(id)))!;
     const { marks } = await gradeInSandbox(starterTask(id));
@@ -49,16 +50,20 @@ test.for(sampleWhere(['vote', 'order', 'sync', 'lock', 'repair'], (id) => id ===
   },
 );
 
-test("lab 5's picture shows the order that was booked twice, and no other one first", async () => {
-  const source = edited(STARTER, [
-    FIXES[0],
-    FIXES[1],
-    [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"],
-  ]);
-  const { scenario, event } = (await previewGrade({ ...starterTask('repair'), source }))!;
-  const { stage } = pictureMoment(scenario!, event!, () => expect.unreachable());
-  expect(JSON.stringify(stage.application?.znodes)).toContain('/queue/order-3');
-});
+test(
+  "lab 5's picture shows the order that was booked twice, and no other one first",
+  { tags: ['release'] },
+  async () => {
+    const source = edited(STARTER, [
+      FIXES[0],
+      FIXES[1],
+      [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"],
+    ]);
+    const { scenario, event } = (await previewGrade({ ...starterTask('repair'), source }))!;
+    const { stage } = pictureMoment(scenario!, event!, () => expect.unreachable());
+    expect(JSON.stringify(stage.application?.znodes)).toContain('/queue/order-3');
+  },
+);
 
 test("correct code and a file that doesn't load have no early failure", async () => {
   for (const source of [solutionOf('order'), 'const']) {

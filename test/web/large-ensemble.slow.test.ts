@@ -73,7 +73,7 @@ describe('catching up', () => {
     expect(events.at(-1)).toBe(activeBranch(whole).eventLog.live.begin);
   });
 
-  test('a small ensemble opens where it begins, unless its link is long', async () => {
+  test('a small ensemble opens where it begins, unless its link is long', { tags: ['release'] }, async () => {
     expect(await open(LIVE)).toMatchObject({
       catchingUpTo: null,
       frame: { cursor: { event: cursorEvent(openAll(LIVE)) } },
@@ -83,29 +83,33 @@ describe('catching up', () => {
     expect(replies.at(-1)!.frame.cursor.event).toBe(26_000);
   });
 
-  test('a link and a saved run replay all their clicks, which survive an action on the way', async () => {
-    const session = openAll(STAGGERED);
-    actAndRun(session, { kill: 's1' }, 100_000);
-    const clicks = clicksOf(activeBranch(session));
-    const { hash } = frameAt(openAll(STAGGERED, 700), frameRequest).cursor;
-    expect((await catchUp(await open(STAGGERED, { clicks, event: 700 }))).at(-1)).toMatchObject({
-      clicks,
-      frame: { cursor: { hash } },
-    });
+  test(
+    'a link and a saved run replay all their clicks, which survive an action on the way',
+    { tags: ['release'] },
+    async () => {
+      const session = openAll(STAGGERED);
+      actAndRun(session, { kill: 's1' }, 100_000);
+      const clicks = clicksOf(activeBranch(session));
+      const { hash } = frameAt(openAll(STAGGERED, 700), frameRequest).cursor;
+      expect((await catchUp(await open(STAGGERED, { clicks, event: 700 }))).at(-1)).toMatchObject({
+        clicks,
+        frame: { cursor: { hash } },
+      });
 
-    const saved = await catchUp(await open(STAGGERED, { branches: branchInfo(session), event: 700 }));
-    expect(saved[0]!.frame.cursor.head).toBe(0);
-    expect(saved.at(-1)).toMatchObject({ branches: branchInfo(session), frame: { cursor: { hash } } });
-    await open(STAGGERED, { clicks });
-    const { time } = (await move({ catchUp: true })).frame.cursor;
-    expect(await send({ type: 'act', line: '{"kill":"s17"}', time, frameRequest })).toMatchObject({
-      catchingUpTo: null,
-      branched: true,
-    });
+      const saved = await catchUp(await open(STAGGERED, { branches: branchInfo(session), event: 700 }));
+      expect(saved[0]!.frame.cursor.head).toBe(0);
+      expect(saved.at(-1)).toMatchObject({ branches: branchInfo(session), frame: { cursor: { hash } } });
+      await open(STAGGERED, { clicks });
+      const { time } = (await move({ catchUp: true })).frame.cursor;
+      expect(await send({ type: 'act', line: '{"kill":"s17"}', time, frameRequest })).toMatchObject({
+        catchingUpTo: null,
+        branched: true,
+      });
 
-    await handleRunRequest({ type: 'branch', index: 0, event: null, frameRequest, id: 1 }, () => false);
-    expect((await move({ event: eventCount(session) })).clicks).toEqual(clicks);
-  });
+      await handleRunRequest({ type: 'branch', index: 0, event: null, frameRequest, id: 1 }, () => false);
+      expect((await move({ event: eventCount(session) })).clicks).toEqual(clicks);
+    },
+  );
 });
 
 test('a link that is stopped early keeps the clicks that are still to come', async () => {

@@ -207,15 +207,19 @@ test('a restart replays the writes made during a snapshot, unless the bug skips 
   expect(buggy!.log.filter(({ isReplayed }) => isReplayed)).toEqual([]);
 });
 
-test('the stage has the refused follower, all three pending writes, and the latency of all eight', () => {
-  expect(server(step('lessons/an-epoch-nobody-led', 6).after, 's2')).toMatchObject({
-    role: 'leader',
-    refusedFollower: { name: 's3' },
-  });
-  expect(client(step('lessons/why-not-paxos', 1).after, 'alice').waiting).toHaveLength(3);
-  const replies = client(step('lessons/a-cafe-in-every-city', 3).after, 'alice').news;
-  expect(replies.filter(({ latencyUs = 0 }) => latencyUs > 10_000 && latencyUs < 40_000)).toHaveLength(8);
-});
+test(
+  'the stage has the refused follower, all three pending writes, and the latency of all eight',
+  { tags: ['release'] },
+  () => {
+    expect(server(step('lessons/an-epoch-nobody-led', 6).after, 's2')).toMatchObject({
+      role: 'leader',
+      refusedFollower: { name: 's3' },
+    });
+    expect(client(step('lessons/why-not-paxos', 1).after, 'alice').waiting).toHaveLength(3);
+    const replies = client(step('lessons/a-cafe-in-every-city', 3).after, 'alice').news;
+    expect(replies.filter(({ latencyUs = 0 }) => latencyUs > 10_000 && latencyUs < 40_000)).toHaveLength(8);
+  },
+);
 
 test('a client shows the children that it listed, but not what it did in a setup that the step is silent about', () => {
   expect(news(step('lessons/your-own-recipe', 5).after, 'carol').at(-1)).toBe('listed n-0000000000, n-0000000002');

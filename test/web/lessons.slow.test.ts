@@ -93,6 +93,7 @@ describe.for(lessons)('%s', ([file, text]) => {
 
   test.for(sampleOf(['2', '1', '3', '4', '5'], 1))(
     'seed %s: every beat ends, and every question is answered by the run in the same way',
+    { tags: ['release'] },
     async (seed) => {
       const session = openSession({ text, file, seed });
       const begun: number[] = [];
@@ -179,6 +180,7 @@ describe.for(lessons)('%s', ([file, text]) => {
 
 test.for(everyNth(lessons, 4))(
   'under the latest release, `zablab run %s` finds the same answers as the page, and checks the sample answers',
+  { tags: ['release'] },
   ([file, text]) => {
     // A lesson that needs the bug-free servers has to say why.
     const preset = /^preset: fixed # \w/m.test(text) ? 'fixed' : NEWEST_RELEASE;

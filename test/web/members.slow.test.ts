@@ -224,7 +224,7 @@ test('every server in the run has its own position in the node list', () => {
   ]);
 });
 
-test('enabling reconfig works for any scenario and leaves the rest of it unchanged', () => {
+test('enabling reconfig works for any scenario and leaves the rest of it unchanged', { tags: ['release'] }, () => {
   for (const [file, text] of SHIPPED) {
     const [before, after] = [parseScenario(text, file).document, parseScenario(enableReconfig(text)!, file).document];
     expect(after.ensemble, file).toEqual({ ...before.ensemble, reconfigEnabled: true, skipACL: true });

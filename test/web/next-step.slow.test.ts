@@ -66,7 +66,7 @@ function foldedRows(session: Session): string[] {
     });
 }
 
-test('Next alone tells each demonstration, and the rows retell it', async () => {
+test('Next alone tells each demonstration, and the rows retell it', { tags: ['release'] }, async () => {
   const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
     const session = open(id);
     expect(foldedRows(session)).toEqual([]);
@@ -277,13 +277,17 @@ test.for([
     'It is gone, because s2 didn’t have 1.3 when it became the leader. Only s3 had logged it.',
   ],
   [4, { 'cut-off': 'alice' }, 'It took effect, because s3 committed it as 1.3.'],
-] as const)('a write gets its ending if, after %i presses, there is a %j', ([presses, fault, ending]) => {
-  const session = open('basics/one-write');
-  pressNext(session, presses);
-  performClick(session, JSON.stringify(fault), session.time);
-  expect(pressNext(session).filter((caption) => caption.startsWith('alice can’t know it'))).toHaveLength(1);
-  expect(foldedRows(session)[0]).toBe(`alice set /flag green → CONNECTIONLOSS ${ending}`);
-});
+] as const)(
+  'a write gets its ending if, after %i presses, there is a %j',
+  { tags: ['release'] },
+  ([presses, fault, ending]) => {
+    const session = open('basics/one-write');
+    pressNext(session, presses);
+    performClick(session, JSON.stringify(fault), session.time);
+    expect(pressNext(session).filter((caption) => caption.startsWith('alice can’t know it'))).toHaveLength(1);
+    expect(foldedRows(session)[0]).toBe(`alice set /flag green → CONNECTIONLOSS ${ending}`);
+  },
+);
 
 function fatesOf(clients: string, lines: string, wait = '30s'): string[] {
   const text = `clients: ${clients}\nscript: [{ until: all serving }, { until: alice is connected }, ${lines}, { wait: ${wait} }]`;

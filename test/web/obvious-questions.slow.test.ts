@@ -122,9 +122,13 @@ test("a second fault's card compares with healthy requests, or not at all", () =
   expect(comparisonAfter(0.5, 35)).toBeNull();
 });
 
-test.for([1, 2, 3, 4, 5, 6])('the requests to compare with all succeeded quickly (seed %i)', (seed) => {
-  const session = playTo([...liveMoments(seed)][0]!, 40, { network: {} });
-  const period = { event: cursorEvent(playTo(session, 50)), from: 50e6, to: Infinity };
-  const healthy = requestsBeforeFaults(activeBranch(session).eventLog, period);
-  expect(healthy.filter(({ end }) => end!.outcome !== 'confirmed' || end!.latencyUs > 100_000)).toEqual([]);
-});
+test.for([1, 2, 3, 4, 5, 6])(
+  'the requests to compare with all succeeded quickly (seed %i)',
+  { tags: ['release'] },
+  (seed) => {
+    const session = playTo([...liveMoments(seed)][0]!, 40, { network: {} });
+    const period = { event: cursorEvent(playTo(session, 50)), from: 50e6, to: Infinity };
+    const healthy = requestsBeforeFaults(activeBranch(session).eventLog, period);
+    expect(healthy.filter(({ end }) => end!.outcome !== 'confirmed' || end!.latencyUs > 100_000)).toEqual([]);
+  },
+);

@@ -145,25 +145,29 @@ test('the cards, Znodes, Logs, the caption, and the strip agree on copies, recor
   expect(sample.flatMap((id) => listContradictions(id, repeats(13, HARD_CASES.includes(id) ? 13 : 97)))).toEqual([]);
 });
 
-test('the card, Whole run, Metrics, lessons, and countdowns agree with the world under the faults in the menus', () => {
-  const found: string[] = [];
-  const seeds = Array.from({ length: repeats(1000, MENU_FAULTS.length) }, (_, i) => i + 1);
-  for (const seed of everyNth(seeds, 7)) {
-    const plan = planFaults(seed);
-    const checks = [compareProcesses, compareSessionEnds, makeDeadlineCheck(), compareOutages];
-    const firstSeen = new Map<string, number>();
+test(
+  'the card, Whole run, Metrics, lessons, and countdowns agree with the world under the faults in the menus',
+  { tags: ['release'] },
+  () => {
+    const found: string[] = [];
+    const seeds = Array.from({ length: repeats(1000, MENU_FAULTS.length) }, (_, i) => i + 1);
+    for (const seed of everyNth(seeds, 7)) {
+      const plan = planFaults(seed);
+      const checks = [compareProcesses, compareSessionEnds, makeDeadlineCheck(), compareOutages];
+      const firstSeen = new Map<string, number>();
 
-    for (const session of playPlan(plan, 97)) {
-      const frame = frameAt(session, NOTHING);
-      for (const what of checks.flatMap((check) => [...check(session, frame)])) {
-        firstSeen.set(what, firstSeen.get(what) ?? session.time);
+      for (const session of playPlan(plan, 97)) {
+        const frame = frameAt(session, NOTHING);
+        for (const what of checks.flatMap((check) => [...check(session, frame)])) {
+          firstSeen.set(what, firstSeen.get(what) ?? session.time);
+        }
       }
-    }
 
-    found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
-  }
-  expect(found).toEqual([]);
-});
+      found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
+    }
+    expect(found).toEqual([]);
+  },
+);
 
 const SEEDS_PER_TEST = 25;
 
@@ -188,14 +192,18 @@ test.for(Array.from({ length: repeats(12, 1) }, (_, i) => 1 + i * SEEDS_PER_TEST
   },
 );
 
-test("every heading, row, and save of a chart happened, in that order, and a takeover's phases add up to the card's election", () => {
-  const seeds = Array.from({ length: repeats(150, 3) }, (_, i) => 1 + i * repeats(1, 21));
-  const found = seeds.map(planFaults).flatMap((plan) => {
-    const session = [...playPlan(plan, 500)].at(-1)!;
-    return [...compareCharts(session)].map((what) => `${describePlan(plan)}: ${what}`);
-  });
-  expect(found).toEqual([]);
-});
+test(
+  "every heading, row, and save of a chart happened, in that order, and a takeover's phases add up to the card's election",
+  { tags: ['release'] },
+  () => {
+    const seeds = Array.from({ length: repeats(150, 3) }, (_, i) => 1 + i * repeats(1, 21));
+    const found = seeds.map(planFaults).flatMap((plan) => {
+      const session = [...playPlan(plan, 500)].at(-1)!;
+      return [...compareCharts(session)].map((what) => `${describePlan(plan)}: ${what}`);
+    });
+    expect(found).toEqual([]);
+  },
+);
 
 test('no heading says that an isolated leader expired a session', () => {
   expect([...compareHeadings(playTo(playTo(openLive(), 5, { isolate: 'leader' }), 17))]).toEqual([]);

@@ -147,25 +147,29 @@ test('Next rests where its animation ends, before the next step, and the branch 
   expect(runs().flatMap(({ rests }) => rests).length).toBeGreaterThan(120);
 });
 
-test('a step that sends a message rests with it in flight, unless another step comes first', () => {
-  const types = {
-    request: 'OP',
-    proposal: 'PROPOSAL',
-    ack: 'ACK',
-    commit: 'COMMIT',
-    epoch: 'LEADERINFO',
-    vote: 'NOTIFICATION',
-  };
-  for (const [kind, type] of Object.entries(types).slice(1)) {
-    const frames = runs().flatMap(({ rests }) =>
-      rests.flatMap(({ frame }) => (frame.live.progress.current?.facts.kind === kind ? frame : [])),
-    );
-    const drawn = frames.filter(({ stage }) =>
-      stage.messages.some((message) => message.type === type && message.isFollowed),
-    );
-    expect(drawn.length, kind).toBeGreaterThan(Math.max(3, 0.85 * frames.length));
-  }
-});
+test(
+  'a step that sends a message rests with it in flight, unless another step comes first',
+  { tags: ['release'] },
+  () => {
+    const types = {
+      request: 'OP',
+      proposal: 'PROPOSAL',
+      ack: 'ACK',
+      commit: 'COMMIT',
+      epoch: 'LEADERINFO',
+      vote: 'NOTIFICATION',
+    };
+    for (const [kind, type] of Object.entries(types).slice(1)) {
+      const frames = runs().flatMap(({ rests }) =>
+        rests.flatMap(({ frame }) => (frame.live.progress.current?.facts.kind === kind ? frame : [])),
+      );
+      const drawn = frames.filter(({ stage }) =>
+        stage.messages.some((message) => message.type === type && message.isFollowed),
+      );
+      expect(drawn.length, kind).toBeGreaterThan(Math.max(3, 0.85 * frames.length));
+    }
+  },
+);
 
 test('the messages of the steps are those of Alice’s writes, and none of the traffic', () => {
   const wrong: object[] = [];

@@ -306,7 +306,7 @@ test.for([
     [{ kill: 's1' }, { kill: 's2' }],
     /^You killed s1 and s2\. Writes were still stopped at [\d.]+ s\. Too few servers could reach each other to form a quorum\.$/,
   ],
-] as const)('the card for %j', ([lines, text]) => {
+] as const)('the card for %j', { tags: ['release'] }, ([lines, text]) => {
   const session = open();
   wait(session, 2.2);
   for (const line of lines) act(session, line);
@@ -322,10 +322,16 @@ test("a follower that stops applying writes isn't called in sync", () => {
   expect(currentCaption(stateOf(session))).toMatch(/^s3 leads, but s1 is behind\./);
 });
 
-test('a scripted run shows its first write in steps, and no caption is too short to read', () => {
-  const { captions, texts } = watch(open(scenarioText('basics/first-steps')), ({ cursor }) => cursor.time > 2_500_000);
-  expect(captions.slice(0, -1).filter(({ ms }) => ms < CAPTION_MIN_MS)).toEqual([]);
-  expect(texts).toMatchInlineSnapshot(`
+test(
+  'a scripted run shows its first write in steps, and no caption is too short to read',
+  { tags: ['release'] },
+  () => {
+    const { captions, texts } = watch(
+      open(scenarioText('basics/first-steps')),
+      ({ cursor }) => cursor.time > 2_500_000,
+    );
+    expect(captions.slice(0, -1).filter(({ ms }) => ms < CAPTION_MIN_MS)).toEqual([]);
+    expect(texts).toMatchInlineSnapshot(`
     [
       "The servers start.",
       "s1 starts an election by voting for itself.",
@@ -349,7 +355,8 @@ test('a scripted run shows its first write in steps, and no caption is too short
       "s3 leads, and all three servers are in sync. Writes take about 4.3 ms.",
     ]
   `);
-});
+  },
+);
 
 test('a repair replaces a card that said writes were still stopped', () => {
   const session = open();
@@ -387,7 +394,7 @@ test('a paused run says so after a fault, shows a queued request at once, and ca
   expect(votes.length).toBeGreaterThan(1);
 });
 
-test('traffic and added clients are actions, so the clicks reproduce the run', () => {
+test('traffic and added clients are actions, so the clicks reproduce the run', { tags: ['release'] }, () => {
   const session = open();
   const perform = (lines: readonly (readonly [string, unknown])[]): void =>
     lines.forEach(([verb, value]) => act(session, { [verb]: value }));

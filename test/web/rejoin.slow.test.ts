@@ -107,12 +107,16 @@ test('four pictures tell each kind of repair, and the columns of Logs stay still
   await expect(told.join('\n')).toMatchFileSnapshot('rejoin-pictures.txt');
 });
 
-test.for([...REPAIR_DEMONSTRATIONS.keys()])('%s makes the same choice among five servers', (id) => {
-  const session = open(id, resizeEnsemble(scenarioText(id), ['s1', 's2', 's3'], 5, 0).text);
-  moveTo(session, { end: true });
-  expect(id.toUpperCase()).toContain(activeBranch(session).eventLog.live.syncs.at(-1)!.mode);
-  expect(verdictOf(session).failedLines).toBeNull();
-});
+test.for([...REPAIR_DEMONSTRATIONS.keys()])(
+  '%s makes the same choice among five servers',
+  { tags: ['release'] },
+  (id) => {
+    const session = open(id, resizeEnsemble(scenarioText(id), ['s1', 's2', 's3'], 5, 0).text);
+    moveTo(session, { end: true });
+    expect(id.toUpperCase()).toContain(activeBranch(session).eventLog.live.syncs.at(-1)!.mode);
+    expect(verdictOf(session).failedLines).toBeNull();
+  },
+);
 
 test.for([1, 2])('a crash after %i steps claims no repair, and the next attempt has all four', (presses) => {
   const session = open('sync/old-leader-snap');
@@ -195,7 +199,7 @@ test('the total power loss is a few presses away', () => {
   expect(press(open(name), 8).some(({ stage }) => stage.servers.some(({ role }) => role === 'off'))).toBe(true);
 });
 
-test('only the scenarios about the first election open at their start', () => {
+test('only the scenarios about the first election open at their start', { tags: ['release'] }, () => {
   const ids = ['basics', 'failures', 'services'].flatMap(idsIn);
   expect(ids.filter((id) => cursorEvent(open(id)) === 0)).toEqual([
     'basics/election-of-five',

@@ -76,6 +76,7 @@ function countPrompt({ lines }: SequenceChart, { arrows }: ChartRow): number {
 
 test.for(everyNth(CASES, 7))(
   '$servers servers and $observers observers after $fault, seed $seed',
+  { tags: ['release'] },
   ({ servers, observers, fault, seed, second }) => {
     const session = playTo(
       playTo(openGroup(servers, observers, seed), second, { [fault]: 'leader' }),

@@ -32,6 +32,7 @@ const AFTER_NEXT: Readonly<Record<string, readonly RegExp[]>> = {
 
 test.for(SERVICES)(
   '$title has a fault that shows it, from the moment that it opens',
+  { tags: ['release'] },
   ({ id, scenario, fault, event }) => {
     const text = appText(scenario.replace('apps/', ''));
     const { lines } = runInfo(play(text)).tries.find((each) => each.text === fault)!;

@@ -63,6 +63,7 @@ test("the strip has the bar's faults, and no mark's label lies on a bar", () => 
 
 test.for([3, 5])(
   "among %i servers, those that still follow a leader that has stepped down don't vote for it",
+  { tags: ['release'] },
   (size) => {
     const session = openGroup(size);
     performClick(session, `{ disk: { server: s${size}, full: true } }`, session.time);
@@ -208,21 +209,25 @@ test('a sequential name keeps its number', () => {
   expect(keepSequenceNumber('/queue/alice-696-0000000001', 112, 12)).toMatch(/^\/queue.*…0+1$/);
 });
 
-test('after any three faults and repairs from the menus, Story and Znodes say only what’s true', () => {
-  const failures = new Set<string>();
-  const topics = new Set<string>();
-  for (let seed = 1; seed <= repeats(100, 13); seed++) {
-    for (const rest of playMenuSequence(seed)) {
-      for (const { topic, says, isTrue } of listClaims(rest)) {
-        topics.add(topic);
-        if (!isTrue) failures.add(`seed ${seed} (${rest.clicks.map(({ label }) => label).join(', ')}): ${says}`);
+test(
+  'after any three faults and repairs from the menus, Story and Znodes say only what’s true',
+  { tags: ['release'] },
+  () => {
+    const failures = new Set<string>();
+    const topics = new Set<string>();
+    for (let seed = 1; seed <= repeats(100, 13); seed++) {
+      for (const rest of playMenuSequence(seed)) {
+        for (const { topic, says, isTrue } of listClaims(rest)) {
+          topics.add(topic);
+          if (!isTrue) failures.add(`seed ${seed} (${rest.clicks.map(({ label }) => label).join(', ')}): ${says}`);
+        }
       }
     }
-  }
 
-  expect([...failures]).toEqual([]);
-  expect([...topics].sort()).toEqual(['chart', 'click', 'copy', 'latency', 'loop', 'result', 'winner']);
-});
+    expect([...failures]).toEqual([]);
+    expect([...topics].sort()).toEqual(['chart', 'click', 'copy', 'latency', 'loop', 'result', 'winner']);
+  },
+);
 
 test('a minority’s values and deletions are uncommitted, and “never” only once a later epoch has begun', () => {
   const split = playTo(playTo(openGroup(5), 3, { partition: [['s2', 's5', 'bob']] }), 20);

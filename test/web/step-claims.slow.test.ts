@@ -114,32 +114,36 @@ function replyOf({ find }: Run, { event, sequence }: RequestStep): Note<'client-
   return find('client-returned').find((each) => each.event === event && each.note.call === sequence.call)!.note;
 }
 
-test('a commit names the servers that acked, and says that they fsynced only if they had', () => {
-  const claims = runs().flatMap(({ seed, steps, find }) => {
-    const [syncs, acks] = [find('log-synced'), find('ack-counted')];
-    return steps.flatMap(({ event, facts, focus }) => {
-      if (facts.kind !== 'commit') return [];
-      const zxid = focus!.zxid!;
-      const acked = acks
-        .filter((each) => each.event <= event && each.note.zxid === zxid)
-        .map(({ note }) => `s${note.sid}`);
-      const hasSynced = (name: string): boolean =>
-        syncs.some(
-          ({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true,
-        );
+test(
+  'a commit names the servers that acked, and says that they fsynced only if they had',
+  { tags: ['release'] },
+  () => {
+    const claims = runs().flatMap(({ seed, steps, find }) => {
+      const [syncs, acks] = [find('log-synced'), find('ack-counted')];
+      return steps.flatMap(({ event, facts, focus }) => {
+        if (facts.kind !== 'commit') return [];
+        const zxid = focus!.zxid!;
+        const acked = acks
+          .filter((each) => each.event <= event && each.note.zxid === zxid)
+          .map(({ note }) => `s${note.sid}`);
+        const hasSynced = (name: string): boolean =>
+          syncs.some(
+            ({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true,
+          );
 
-      const truth = { acks: [...new Set(acked)].toSorted(), isFsynced: acked.every(hasSynced), zxid: zxidText(zxid) };
-      return {
-        claim: { seed, event, acks: facts.acks.toSorted(), isFsynced: facts.isFsynced, zxid: facts.zxid },
-        truth: { seed, event, ...truth },
-      };
+        const truth = { acks: [...new Set(acked)].toSorted(), isFsynced: acked.every(hasSynced), zxid: zxidText(zxid) };
+        return {
+          claim: { seed, event, acks: facts.acks.toSorted(), isFsynced: facts.isFsynced, zxid: facts.zxid },
+          truth: { seed, event, ...truth },
+        };
+      });
     });
-  });
-  expect(claims.map(({ claim }) => claim)).toEqual(claims.map(({ truth }) => truth));
-  for (const isFsynced of [true, false]) {
-    expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
-  }
-});
+    expect(claims.map(({ claim }) => claim)).toEqual(claims.map(({ truth }) => truth));
+    for (const isFsynced of [true, false]) {
+      expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
+    }
+  },
+);
 
 test('a read is stale exactly if it lacks a write that was committed before it was sent, and the step names that write', () => {
   const wrong: object[] = [];

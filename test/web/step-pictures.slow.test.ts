@@ -43,7 +43,7 @@ const CLAIMS: readonly (readonly [
   [/(s\d+) joins epoch (\d+)/, ({ epoch }, joined) => epoch === Number(joined)],
 ];
 
-test.for(sampleWhere(BUGS, (bug) => SAMPLE.includes(bug)))('%s', (bug) => {
+test.for(sampleWhere(BUGS, (bug) => SAMPLE.includes(bug)))('%s', { tags: ['release'] }, (bug) => {
   const { explanation, stages = [] } = explainFile(scenarioText(`bugs/${bug}`)) ?? {};
 
   const wrong = (explanation?.steps ?? []).filter(({ title, kind }, i) =>

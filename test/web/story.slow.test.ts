@@ -38,7 +38,7 @@ function pressToEnd(session: Session): void {
   expect(outlookOf(session).end?.event).toBe(cursorEvent(session));
 }
 
-test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', (id) => {
+test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', { tags: ['release'] }, (id) => {
   const session = open(id);
   if (!outlookOf(session).hasEnd) return expect(scenarioText(id)).toContain('workload');
 
@@ -221,6 +221,7 @@ const LATE_ACTIONS = [
 
 test.for(everyNth(LATE_ACTIONS, 2))(
   'after %j at the end, Next goes on to the step “%s” and a new end',
+  { tags: ['release'] },
   ([line, kind]) => {
     const session = open('basics/first-steps');
     pressToEnd(session);

@@ -82,21 +82,25 @@ test(
   },
 );
 
-test('explain --against finds the cause of an internal error, whichever build has it', async () => {
-  const { folder, file, line } = buildWith('zab/purge-task.ts', 'purge(ctx);', 'purge();');
-  const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.', '--json'];
-  const here = explainJson.parse(JSON.parse(runNode(argv, { input: PURGE }).stdout)).against;
-  expect(here).toMatchObject({
-    crashedHere: true,
-    crashedThere: false,
-    here: null,
-    changedCode: [{ file, here: [{ line }] }],
-  });
+test(
+  'explain --against finds the cause of an internal error, whichever build has it',
+  { tags: ['release'] },
+  async () => {
+    const { folder, file, line } = buildWith('zab/purge-task.ts', 'purge(ctx);', 'purge();');
+    const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.', '--json'];
+    const here = explainJson.parse(JSON.parse(runNode(argv, { input: PURGE }).stdout)).against;
+    expect(here).toMatchObject({
+      crashedHere: true,
+      crashedThere: false,
+      here: null,
+      changedCode: [{ file, here: [{ line }] }],
+    });
 
-  const { out } = await zablab(['explain', '-', '--against', folder], { stdin: PURGE });
-  expect(out).toContain(`${file}:${line}`);
-  expect(out).toContain('other build  the run ends with an internal error');
-});
+    const { out } = await zablab(['explain', '-', '--against', folder], { stdin: PURGE });
+    expect(out).toContain(`${file}:${line}`);
+    expect(out).toContain('other build  the run ends with an internal error');
+  },
+);
 
 test('explain --against finds no difference in an identical build', async () => {
   const { code, out } = await zablab(['explain', '-', '--against', '.', '--json'], { stdin: PURGE });

@@ -30,7 +30,7 @@ test('explain reports identical runs and exits with 1 when the mutation is never
   expect(out).toContain('identical');
 });
 
-test('explain applies a --bug mutation to only one of the two runs', async () => {
+test('explain applies a --bug mutation to only one of the two runs', { tags: ['release'] }, async () => {
   const inFile = await zablab(['explain', 'bugs/zookeeper-2845', '--json']);
   const said = await zablab(['explain', 'bugs/zookeeper-2845', '--json', '--bug', 'ZOOKEEPER-2845']);
   expect(said).toEqual(inFile);
@@ -40,15 +40,19 @@ test('explain applies a --bug mutation to only one of the two runs', async () =>
   expect([difference?.mutated.mutations, difference?.fixed.mutations]).toEqual([['ZOOKEEPER-4643'], []]);
 });
 
-test('explain lists the single changes that prevent a violation when no mutation causes it', async () => {
-  const { code, out } = await zablab(['explain', 'failures/stale-sync', '--json']);
-  expect(code).toBe(0);
-  const { difference, saving } = explainJson.parse(JSON.parse(out));
-  expect(difference).toBeNull();
-  expect(saving?.violation.property).toBe('I-SYNC');
-  expect(saving?.faults).toContain('kill: all except old');
-  expect(saving?.message?.event).toBeLessThan(saving?.violation.event ?? 0);
-});
+test(
+  'explain lists the single changes that prevent a violation when no mutation causes it',
+  { tags: ['release'] },
+  async () => {
+    const { code, out } = await zablab(['explain', 'failures/stale-sync', '--json']);
+    expect(code).toBe(0);
+    const { difference, saving } = explainJson.parse(JSON.parse(out));
+    expect(difference).toBeNull();
+    expect(saving?.violation.property).toBe('I-SYNC');
+    expect(saving?.faults).toContain('kill: all except old');
+    expect(saving?.message?.event).toBeLessThan(saving?.violation.event ?? 0);
+  },
+);
 
 test('savingChanges finds the faults behind a bug that the run does not list as a mutation', () => {
   const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8').replace(/^mutations:.*\n/m, '');
@@ -78,23 +82,27 @@ function defectiveBuild(): string {
   return folder;
 }
 
-test('explain --against shows the first event that differs in another build, and what that build violates', async () => {
-  const folder = defectiveBuild();
-  const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8').replace(/^mutations:.*\n/m, '');
-  const { code, out, err } = await zablab(['explain', '-', '--against', folder, '--json'], { stdin: text });
-  expect({ code, err }).toEqual({ code: 0, err: '' });
-  const { against } = explainJson.parse(JSON.parse(out));
-  expect(against).toMatchObject({ violatedHere: [], violatedThere: ['I-LOSS'] });
-  expect(against?.here).toMatch(/^s\d\.\w+: /);
-  expect(against?.there).not.toBe(against?.here);
-  expect(against?.field?.here).not.toBe(against?.field?.there);
-  expect(await zablab(['explain', 'failures/leader-crash', '--against', newFolder()])).toMatchObject({
-    code: 2,
-    err: expect.stringContaining("isn't a Zablab checkout"),
-  });
-});
+test(
+  'explain --against shows the first event that differs in another build, and what that build violates',
+  { tags: ['release'] },
+  async () => {
+    const folder = defectiveBuild();
+    const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8').replace(/^mutations:.*\n/m, '');
+    const { code, out, err } = await zablab(['explain', '-', '--against', folder, '--json'], { stdin: text });
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    const { against } = explainJson.parse(JSON.parse(out));
+    expect(against).toMatchObject({ violatedHere: [], violatedThere: ['I-LOSS'] });
+    expect(against?.here).toMatch(/^s\d\.\w+: /);
+    expect(against?.there).not.toBe(against?.here);
+    expect(against?.field?.here).not.toBe(against?.field?.there);
+    expect(await zablab(['explain', 'failures/leader-crash', '--against', newFolder()])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("isn't a Zablab checkout"),
+    });
+  },
+);
 
-test('run, explain, and report show the same steps, as text and as JSON', async () => {
+test('run, explain, and report show the same steps, as text and as JSON', { tags: ['release'] }, async () => {
   const [name, out] = ['bugs/zookeeper-4643', newFolder()];
   const report = await zablab(['report', name, '--out', out, '--no-onset']);
   const steps = report.out.slice(0, report.out.indexOf('\nWrote:'));

@@ -56,6 +56,7 @@ const QUESTIONS = {
 
 test.for(['crash', 'partition'] as const)(
   'a %s during a write has three results, each saved as a run with the same replies',
+  { tags: ['release'] },
   async (name) => {
     const { replies, rows, complete, recovery } = await list(QUESTIONS[name], '--out', join(newFolder(), 'run.yaml'));
     expect(replies).toEqual(THREE_ROWS);
@@ -127,14 +128,14 @@ test('a cut-off leader with a slow clock answers a sync with an old value', asyn
   expect(replies).toContain('ok, ok, "old"');
 });
 
-test('a read that loses its connection is repeated, and a write is not', async () => {
+test('a read that loses its connection is repeated, and a write is not', { tags: ['release'] }, async () => {
   const { replies } = await list(
     question([{ alice: 'set -v 0 /x new' }, { alice: 'get /x' }], { crashes: 1, on: 'leader' }),
   );
   expect(replies).toEqual(['CONNECTIONLOSS, "new"', 'CONNECTIONLOSS, "old"', 'ok, "new"']);
 });
 
-test('clients are tried on each server although a fault is allowed', async () => {
+test('clients are tried on each server although a fault is allowed', { tags: ['release'] }, async () => {
   // Seed 4 connects both clients to s2, where Bob can't miss Alice's write.
   const stdin = question([...WRITE, { bob: 'get /x' }], { crashes: 1, on: 's2' }, { seed: 4 });
   expect((await list(stdin)).replies).toContain('ok, "old"');
@@ -157,10 +158,14 @@ test('"on: leader" means the leader at the start, and needs one', async () => {
   });
 });
 
-test('the list prints first and names its one timing, and the search for violations follows', async () => {
-  const { out } = await zablab(['explore', 'models/leader-crashes', '--states', '50']);
-  expect(out).toMatch(/^With one timing of the recovery, clients can see these 3 results:[^]*\nSearch incomplete/);
-});
+test(
+  'the list prints first and names its one timing, and the search for violations follows',
+  { tags: ['release'] },
+  async () => {
+    const { out } = await zablab(['explore', 'models/leader-crashes', '--states', '50']);
+    expect(out).toMatch(/^With one timing of the recovery, clients can see these 3 results:[^]*\nSearch incomplete/);
+  },
+);
 
 test('a list that stops early in fine mode suggests coarse mode', async () => {
   const stdin = question([{ alice: 'set /x new' }], { crashes: 1, on: 'leader', depth: 1 });

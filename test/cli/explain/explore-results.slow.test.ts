@@ -55,11 +55,15 @@ test.for([
   ['sync-after', [/bob: .*"new"/]],
   ['two-sets', [/BADVERSION; bob: .* ok/, / ok .*; bob: .*BADVERSION/]],
   ['watch-first', [/bob: event .*"new"/, /bob: get .*"old".*event/]],
-] as const)('models/%s has exactly the results that ZooKeeper allows', async ([name, allowed]) => {
-  const { texts, complete, assumptions } = await explore(`models/${name}`);
-  expect(texts).toEqual(allowed.map((pattern) => expect.stringMatching(pattern)));
-  expect([complete, assumptions[0]]).toEqual([true, 'no faults']);
-});
+] as const)(
+  'models/%s has exactly the results that ZooKeeper allows',
+  { tags: ['release'] },
+  async ([name, allowed]) => {
+    const { texts, complete, assumptions } = await explore(`models/${name}`);
+    expect(texts).toEqual(allowed.map((pattern) => expect.stringMatching(pattern)));
+    expect([complete, assumptions[0]]).toEqual([true, 'no faults']);
+  },
+);
 
 test("an independent model of ZooKeeper's guarantees allows exactly the results of generated scripts", async () => {
   const path = fc.constantFrom('/x', '/x', '/y');
@@ -85,7 +89,7 @@ test("an independent model of ZooKeeper's guarantees allows exactly the results 
   }
 });
 
-test('two followers can both be two writes behind, and the saved run shows it', async () => {
+test('two followers can both be two writes behind, and the saved run shows it', { tags: ['release'] }, async () => {
   const clients = [
     { name: 'alice', servers: 's3' },
     { name: 'bob', servers: 's1' },
@@ -241,7 +245,7 @@ test('a script that starts before the election gets a warning at once, and still
   expect(out).toContain('only this result:\n  1. alice: create /x');
 });
 
-test('a violation in another placement fails the command', async () => {
+test('a violation in another placement fails the command', { tags: ['release'] }, async () => {
   const lines = [{ bob: 'get -w /x' }, { alice: 'set /x 1' }, { bob: 'get /x' }];
   const { failures } = await explore(
     JSON.stringify({

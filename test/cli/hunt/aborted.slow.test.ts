@@ -31,30 +31,34 @@ const WITH_S5 = Array.from({ length: 40 }, (_, i) => i + 1).filter(
 );
 const [FIRST = 0, SECOND = 0] = WITH_S5;
 
-test('a hunt reports the seeds that crash, runs the others, and keeps the crashes when merged', async () => {
-  const folder = newFolder();
-  const junit = join(folder, 'junit.xml');
-  const argv = [
-    ...huntWith("throw new Error('oops');", folder),
-    '--seeds',
-    `1..${SECOND + 1}`,
-    '--jobs',
-    '1',
-    '--junit',
-    junit,
-  ];
+test(
+  'a hunt reports the seeds that crash, runs the others, and keeps the crashes when merged',
+  { tags: ['release'] },
+  async () => {
+    const folder = newFolder();
+    const junit = join(folder, 'junit.xml');
+    const argv = [
+      ...huntWith("throw new Error('oops');", folder),
+      '--seeds',
+      `1..${SECOND + 1}`,
+      '--jobs',
+      '1',
+      '--junit',
+      junit,
+    ];
 
-  const { code, out } = await zablab(argv);
-  expect(out).toMatch(new RegExp(`Crash: [^]*oops\\n  seeds ${FIRST}, ${SECOND}\\b`));
-  expect(out).not.toContain('No violations');
-  expect(code).toBe(1);
-  expect(saved(folder)).toMatchObject({ runs: SECOND + 1, complete: true, notRun: [] });
-  expect(readFileSync(junit, 'utf8')).toContain('<failure type="crash"');
-  const merged = await zablab(['hunt', '--json', '--merge', join(folder, 'found')]);
-  expect(JSON.parse(merged.out).aborted).toEqual(saved(folder).aborted);
-});
+    const { code, out } = await zablab(argv);
+    expect(out).toMatch(new RegExp(`Crash: [^]*oops\\n  seeds ${FIRST}, ${SECOND}\\b`));
+    expect(out).not.toContain('No violations');
+    expect(code).toBe(1);
+    expect(saved(folder)).toMatchObject({ runs: SECOND + 1, complete: true, notRun: [] });
+    expect(readFileSync(junit, 'utf8')).toContain('<failure type="crash"');
+    const merged = await zablab(['hunt', '--json', '--merge', join(folder, 'found')]);
+    expect(JSON.parse(merged.out).aborted).toEqual(saved(folder).aborted);
+  },
+);
 
-test('a hunt reports an endless loop with its seed and continues', () => {
+test('a hunt reports an endless loop with its seed and continues', { tags: ['release'] }, () => {
   const folder = newFolder();
   const argv = [...huntWith('for (;;);', folder), '--seeds', `${FIRST}..${SECOND - 1}`, '--jobs', '1'];
   const { status, stdout } = runNode([COMMAND, ...argv]);
@@ -82,17 +86,21 @@ test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['
   expect(saved(folder)).toMatchObject({ complete: false, aborted: [{ kind: 'hang', seeds: [FIRST] }] });
 });
 
-test('a second Ctrl-C ends a hunt with one job before its endless loop is detected', async ({ onTestFinished }) => {
-  const folder = newFolder();
-  const mark = join(folder, 'looping');
-  const loop = `writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`;
-  const child = startNode([COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
-  onTestFinished(() => void child.kill('SIGKILL'));
-  let out = '';
-  child.stdout.on('data', (chunk) => (out += String(chunk)));
-  while (!existsSync(mark)) await pause(50);
+test(
+  'a second Ctrl-C ends a hunt with one job before its endless loop is detected',
+  { tags: ['release'] },
+  async ({ onTestFinished }) => {
+    const folder = newFolder();
+    const mark = join(folder, 'looping');
+    const loop = `writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`;
+    const child = startNode([COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
+    onTestFinished(() => void child.kill('SIGKILL'));
+    let out = '';
+    child.stdout.on('data', (chunk) => (out += String(chunk)));
+    while (!existsSync(mark)) await pause(50);
 
-  // Two signals of the same kind could merge into one.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal);
-  expect([...(await once(child, 'close')), out]).toEqual([130, null, '']);
-});
+    // Two signals of the same kind could merge into one.
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal);
+    expect([...(await once(child, 'close')), out]).toEqual([130, null, '']);
+  },
+);

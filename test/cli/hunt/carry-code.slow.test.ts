@@ -54,7 +54,7 @@ test.for([
 test.for([
   ['explore', 'models/joining-follower', '--out', 'found.yaml'],
   ['hunt', 'failures/leader-crash', '--sweep', '--runs', '1', '--out', '.'],
-])("%s saves the user's code with its counterexample", async (words) => {
+])("%s saves the user's code with its counterexample", { tags: ['release'] }, async (words) => {
   const folder = newFolder();
   const source = `export const ${words[0] === 'explore' ? `commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START}` : 'commits = (isQuorum) => isQuorum'};`;
   writeFileSync(join(folder, 'mine.mjs'), source);
@@ -209,7 +209,7 @@ test.for([
   ['export const leaderAppliesAt = "never";', /leaderAppliesAt must be one of commit, proposal/],
   ['export default { id: "x", edits: [{ plan: "flushPlan", insert: "x", before: "end" }] };', /isn't an edit/],
   ['export const commits = () => process.pid > 0;', /'?process'? is not defined/],
-] as const)('carried code is located when it fails: %s', async ([source, message]) => {
+] as const)('carried code is located when it fails: %s', { tags: ['release'] }, async ([source, message]) => {
   const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
   expect(err).toMatch(message);
   expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);

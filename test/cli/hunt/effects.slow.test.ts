@@ -127,7 +127,7 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['rele
   expect(reached.out).toMatch(/^No violations found\.\nYour change affected 2 of 2 runs \(first at seed 5\)\./);
 });
 
-test('--against says so if the other checkout has the edit too', async () => {
+test('--against says so if the other checkout has the edit too', { tags: ['release'] }, async () => {
   const { out } = await hunt('--runs', '1', '--against', '.');
   expect(out).toContain('The checkout in . has the same code');
   expect(out).not.toContain('SCENARIO');

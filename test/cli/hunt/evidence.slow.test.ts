@@ -33,6 +33,7 @@ const RULE_BREAKERS = [
 
 test.for(sampleOf(RULE_BREAKERS, 1))(
   'a hunt extends the rule that $bug breaks into harm, and says so',
+  { tags: ['release'] },
   async ({ bug, brokenRule, flags }) => {
     const folder = newFolder();
     const [found] = (await hunt(folder, flags)).found;

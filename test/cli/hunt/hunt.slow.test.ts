@@ -60,48 +60,52 @@ test('hunt finds an injected bug, names the mutation, writes a shrunk file that 
   });
 });
 
-test('hunt --preset reports each bug once, named after the mutations in its counterexample', async () => {
-  const folder = newFolder();
-  const { out } = await zablab([
-    'hunt',
-    '--preset',
-    '3.6.2',
-    '--strategy',
-    'mixed',
-    '--seeds',
-    '1..3',
-    '--json',
-    '--out',
-    folder,
-    ...ALONE,
-  ]);
+test(
+  'hunt --preset reports each bug once, named after the mutations in its counterexample',
+  { tags: ['release'] },
+  async () => {
+    const folder = newFolder();
+    const { out } = await zablab([
+      'hunt',
+      '--preset',
+      '3.6.2',
+      '--strategy',
+      'mixed',
+      '--seeds',
+      '1..3',
+      '--json',
+      '--out',
+      folder,
+      ...ALONE,
+    ]);
 
-  const { found } = huntJson.parse(JSON.parse(out));
-  expect(found.length).toBeGreaterThan(1);
-  const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
-  expect(new Set(needed).size).toBe(found.length);
-  const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
-  expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
-  const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
-  const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
-  expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
-  expect(brief.length).toBeLessThan(found.length + 15);
-  const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
-  expect(listed).toHaveLength(found.length);
-  const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
-  expect(new Set(ranks).size).toBeGreaterThan(1);
-  expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
-  const { missed = [] } = huntJson.parse(JSON.parse(out));
-  expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
-    presetMutations('3.6.2')
-      ?.map(({ id }) => id)
-      .toSorted(),
-  );
+    const { found } = huntJson.parse(JSON.parse(out));
+    expect(found.length).toBeGreaterThan(1);
+    const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
+    expect(new Set(needed).size).toBe(found.length);
+    const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
+    expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
+    const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
+    const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
+    expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
+    expect(brief.length).toBeLessThan(found.length + 15);
+    const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
+    expect(listed).toHaveLength(found.length);
+    const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
+    expect(new Set(ranks).size).toBeGreaterThan(1);
+    expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
+    const { missed = [] } = huntJson.parse(JSON.parse(out));
+    expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
+      presetMutations('3.6.2')
+        ?.map(({ id }) => id)
+        .toSorted(),
+    );
 
-  expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
-});
+    expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
+  },
+);
 
-test('shards run different seeds, and --merge counts each chunk once', async () => {
+test('shards run different seeds, and --merge counts each chunk once', { tags: ['release'] }, async () => {
   const [one, two, all] = [newFolder(), newFolder(), newFolder()];
   const hunt = (...more: string[]): Promise<unknown> =>
     zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
@@ -291,7 +295,7 @@ test('hunt accepts a standalone server and a client with its own server list', a
   expect(alone).toMatchObject({ code: 0, err: '' });
 });
 
-test('hunt --resume gets the same results as an uninterrupted hunt', async () => {
+test('hunt --resume gets the same results as an uninterrupted hunt', { tags: ['release'] }, async () => {
   const [part, whole] = [newFolder(), newFolder()];
   const hunt = (out: string, seeds: string, ...argv: string[]) =>
     zablab(['hunt', '--strategy', 'episodes', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
@@ -346,7 +350,7 @@ test('hunt saves its counterexamples on SIGTERM', async () => {
   expect(found.map(({ repro }) => repro)).toEqual(files());
 });
 
-test('hunt skips and lists seeds that crash every worker thread', () => {
+test('hunt skips and lists seeds that crash every worker thread', { tags: ['release'] }, () => {
   const deadly = `
     import { parentPort } from 'node:worker_threads';
     const on = parentPort?.on;
@@ -383,15 +387,19 @@ test('hunt uses the ensemble and mutations of a scenario file', async () => {
   expect(json.found[0]?.repro).toContain('alice');
 });
 
-test("hunt's text output names each bug, the invariant it violates, and the command to watch it", async () => {
-  const out = newFolder();
-  const hunted = await zablab(['hunt', ...EARLY_FIND, '--out', out, ...ALONE]);
-  const [title, ...rest] = hunted.out.split('\n');
-  const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
-  expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
-  expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
-  expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
-});
+test(
+  "hunt's text output names each bug, the invariant it violates, and the command to watch it",
+  { tags: ['release'] },
+  async () => {
+    const out = newFolder();
+    const hunted = await zablab(['hunt', ...EARLY_FIND, '--out', out, ...ALONE]);
+    const [title, ...rest] = hunted.out.split('\n');
+    const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
+    expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
+    expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
+    expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
+  },
+);
 
 test("hunt's text output says when Ctrl-C interrupted it", async () => {
   const { out } = await zablab([...HUNT_SMALL, ...ALONE], { ...SMALL, interruptAfter: 0 });

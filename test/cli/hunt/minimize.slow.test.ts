@@ -29,6 +29,7 @@ const HUNTS_OF_TWO_BUGS = [
 
 test.for(sampleOf(HUNTS_OF_TWO_BUGS, 1))(
   'two threads minimize to the same counterexamples as one: %s',
+  { tags: ['release'] },
   async (line) => {
     const flags = `${line} --keep-going --json`.split(' ');
     const searched = newFolder();
@@ -60,11 +61,15 @@ test("Ctrl-C while a release's runs are minimized keeps every bug", { tags: ['re
 /** Returns the headings of the harms, each with its bugs. */
 const harmsIn = (text: string): string[] => [...text.matchAll(/^A .*:\n(?: {2}.*\n)+/gm)].map(([group]) => group);
 
-test("a release's bugs are listed once, and their harm is the same whether or not their runs are minimized", async () => {
-  const flags = `--preset 3.9.5 --runs ${repeats(11, 2)} --strategy quorums --jobs 1`.split(' ');
-  const { out, err } = await zablab(['hunt', ...flags]);
-  expect(err).toMatch(/^(Checking whether .*\n\n)?$/);
-  expect(out).toMatch(/^Found [^]*\n {2}zablab explain \S+\n/);
-  expect(harmsIn(out).length).toBeGreaterThan(0);
-  if (IS_SOAK) expect(harmsIn((await zablab(['hunt', ...flags, '--out', newFolder()])).out)).toEqual(harmsIn(out));
-});
+test(
+  "a release's bugs are listed once, and their harm is the same whether or not their runs are minimized",
+  { tags: ['release'] },
+  async () => {
+    const flags = `--preset 3.9.5 --runs ${repeats(11, 2)} --strategy quorums --jobs 1`.split(' ');
+    const { out, err } = await zablab(['hunt', ...flags]);
+    expect(err).toMatch(/^(Checking whether .*\n\n)?$/);
+    expect(out).toMatch(/^Found [^]*\n {2}zablab explain \S+\n/);
+    expect(harmsIn(out).length).toBeGreaterThan(0);
+    if (IS_SOAK) expect(harmsIn((await zablab(['hunt', ...flags, '--out', newFolder()])).out)).toEqual(harmsIn(out));
+  },
+);

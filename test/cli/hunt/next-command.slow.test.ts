@@ -10,7 +10,7 @@ import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { runNode } from '../../support/node-process.ts';
 
-test('the suggested flags continue a saved hunt with new seeds, again and again', () => {
+test('the suggested flags continue a saved hunt with new seeds, again and again', { tags: ['release'] }, () => {
   const cwd = newFolder();
   const argv = [resolve('src/cli/zablab.mjs'), ...'hunt --bug commit-with-minority --no-shrink --jobs 1'.split(' ')];
   const hunt = (flags: string) => runNode([...argv, ...flags.split(' ')], { cwd }).stdout;
@@ -50,20 +50,24 @@ test('a sweep names every file that it saves, and `explain` tells why each one f
 test.for([
   ['--preset 3.9.5', /Missed by this hunt: /],
   ['--bug read-only-serves-uncommitted', /s3 +returns a write that was never committed/],
-] as const)('the last command that hunt %s suggests shows what it missed', async ([flags, shown]) => {
-  const { out } = await zablab([
-    'hunt',
-    ...flags.split(' '),
-    '--runs',
-    '1',
-    '--jobs',
-    '1',
-    '--no-shrink',
-    '--out',
-    newFolder(),
-  ]);
-  expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);
-});
+] as const)(
+  'the last command that hunt %s suggests shows what it missed',
+  { tags: ['release'] },
+  async ([flags, shown]) => {
+    const { out } = await zablab([
+      'hunt',
+      ...flags.split(' '),
+      '--runs',
+      '1',
+      '--jobs',
+      '1',
+      '--no-shrink',
+      '--out',
+      newFolder(),
+    ]);
+    expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);
+  },
+);
 
 test('confirm is suggested only for saved counterexamples of a release that can be run', () => {
   const suggest = (change: object, request: object = { out: 'my finds' }) =>

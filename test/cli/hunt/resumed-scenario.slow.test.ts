@@ -36,7 +36,7 @@ test('a hunt of a rewritten scenario resumes with its original command, and agai
 test.for([
   ['a title', 'name: Live configuration', 'name: A former title'],
   ['a program', 'A database publishes', 'The database announces'],
-])('it keeps %s that no version of the scenario has any longer', async ([, from, to]) => {
+])('it keeps %s that no version of the scenario has any longer', { tags: ['release'] }, async ([, from, to]) => {
   const folder = copyOldHunt((script) => script.replace(from!, to!));
   expect(await hunt(folder, 'apps/configuration', '--seeds 1..7 --resume')).toMatchObject({ code: 0 });
   expect(readHunt(folder)).toMatchObject({ script: expect.stringContaining(to!), runs: 7 });

@@ -62,15 +62,22 @@ test('ACL bypasses are listed as security bugs, and keep their harm in JSON', as
   });
 });
 
-test('releases compares a single release with the newest, and lists them all when given none', async () => {
-  expect((await zablab(['releases', '3.6.2'])).out).toContain('from 3.6.2 to 3.9.5');
-  expect(
-    (await zablab(['releases', '--level', 'detail'])).out.split('\n').filter((line) => /^ {2}(3\.|master)/.test(line)),
-  ).toHaveLength(RELEASE_PRESETS.length - 1);
-});
+test(
+  'releases compares a single release with the newest, and lists them all when given none',
+  { tags: ['release'] },
+  async () => {
+    expect((await zablab(['releases', '3.6.2'])).out).toContain('from 3.6.2 to 3.9.5');
+    expect(
+      (await zablab(['releases', '--level', 'detail'])).out
+        .split('\n')
+        .filter((line) => /^ {2}(3\.|master)/.test(line)),
+    ).toHaveLength(RELEASE_PRESETS.length - 1);
+  },
+);
 
 test.for(['master', '3.9.5', '3.9.4', '3.8.0', '3.6.3'])(
   'releases %s gives the evidence for each bug that loses data',
+  { tags: ['release'] },
   async (release) => {
     const { out } = await zablab(['releases', release], { columns: 10_000 });
     const { defects } = releasesJson.parse(JSON.parse((await zablab(['releases', release, '--json'])).out));

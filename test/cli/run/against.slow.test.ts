@@ -88,10 +88,14 @@ test('explain says where the runs diverge, even if both pass', async () => {
   expect(out).toMatch(/identical through event \d+\.\n.*vent \d+ [^]*Outcome/);
 });
 
-test("another checkout gets a built-in scenario's text, and an identical one can't be told apart", async () => {
-  const { code, out } = await zablab(['run', 'failures/stale-sync', '--against', '.']);
-  expect([code, out]).toEqual([0, expect.stringContaining("can't tell them apart")]);
-});
+test(
+  "another checkout gets a built-in scenario's text, and an identical one can't be told apart",
+  { tags: ['release'] },
+  async () => {
+    const { code, out } = await zablab(['run', 'failures/stale-sync', '--against', '.']);
+    expect([code, out]).toEqual([0, expect.stringContaining("can't tell them apart")]);
+  },
+);
 
 test("a violation that the scenario expects now fails if the original doesn't have it", async () => {
   const { code, out } = await zablab(['run', 'bugs/two-acks-suffice', ...twoAcks(), '--against', 'original']);

@@ -44,7 +44,7 @@ test('any number of jobs gives the same table, CSV, and plot, and so does the li
   expect(result.svg()).toMatch(/Paused: s3[^]*becomes the leader[^]*Confirmed after/);
 });
 
-test('the command beside each run repeats exactly that run', async () => {
+test('the command beside each run repeats exactly that run', { tags: ['release'] }, async () => {
   const { runs } = experimentJson.parse(
     JSON.parse(built('run', 'x.yaml', '--json', '--preset', '3.9.1', '--seeds', '5..6').out),
   );
@@ -56,7 +56,7 @@ test('the command beside each run repeats exactly that run', async () => {
   }
 });
 
-test('the run of each seed settles', () => {
+test('the run of each seed settles', { tags: ['release'] }, () => {
   const file = join(newFolder(), 'early.yaml');
   writeFileSync(file, 'script: [until: all serving, power-loss: followers]\nexpect: [leader serving]');
   const { code, out } = built('run', file, '--seeds', '1..3', '--jobs', '1');
@@ -65,13 +65,13 @@ test('the run of each seed settles', () => {
   expect(out).toContain('leader serving');
 });
 
-test("a folder's experiments run in full, and count as one result each", () => {
+test("a folder's experiments run in full, and count as one result each", { tags: ['release'] }, () => {
   const { code, out } = built('run', '.', '--json', '--set', 'fault=kill');
   const { runs, experiments } = runsJson.parse(JSON.parse(out));
   expect([code, runs.length, experiments.map((each) => each.runs.length)]).toEqual([0, 0, [3]]);
 });
 
-test('Ctrl-C prints the runs so far, spread evenly over the settings', async () => {
+test('Ctrl-C prints the runs so far, spread evenly over the settings', { tags: ['release'] }, async () => {
   for (let waitMs = 1500; ; waitMs *= 2) {
     const child = startNode([LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], {
       cwd: folder,

@@ -25,7 +25,7 @@ function built(...argv: string[]): Ran {
   return { code: status ?? -1, out: stdout, err: stderr };
 }
 
-test('any number of jobs gives the same map, and a run replays from its command', () => {
+test('any number of jobs gives the same map, and a run replays from its command', { tags: ['release'] }, () => {
   const [one, three] = ['1', '3'].map((jobs) => {
     const { out } = built('run', MAP, '--json', '--jobs', jobs, '--baseline', BASELINE);
     return { ...experimentJson.parse(JSON.parse(out)), wallMs: 0 };
@@ -67,7 +67,7 @@ test('only these changes make a cell worse', () => {
   expect(unchanged).toEqual(Array(4).fill(undefined));
 });
 
-test('one cell says how often it went down, and names every cure that worked', () => {
+test('one cell says how often it went down, and names every cure that worked', { tags: ['release'] }, () => {
   writeFileSync(join(folder, 'usual.yaml'), 'outages: usual');
   expect(built('run', 'usual.yaml', '--set', 'faults=s1-s2-cut+s1-disk').out).toMatch(
     /Down in 10 of 10 runs that s1 led\.\nBack after: repair s1's disk .* mend s1-s2 /,
@@ -90,7 +90,7 @@ test.for([
   expect([code, err]).toEqual([2, expect.stringContaining(message)]);
 });
 
-test('a whole fault can be a value, and its command picks it', () => {
+test('a whole fault can be a value, and its command picks it', { tags: ['release'] }, () => {
   const faults = 'vary:\n  fault: [{ kill: s1 }, { cut: s1 <> s2 }]\nshow: [s1 serving]\n';
   writeFileSync(join(folder, 'whole.yaml'), `${faults}script: [{ until: all serving }, $fault, { wait: 1s }]`);
   const { runs } = experimentJson.parse(JSON.parse(built('run', 'whole.yaml', '--json').out));

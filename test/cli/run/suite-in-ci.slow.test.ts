@@ -28,7 +28,7 @@ function projectOf(texts: readonly string[]) {
 /** Returns Node's flags for running this code whenever the command starts a thread. */
 const onThread = (code: string): string[] => ['--import', `data:text/javascript,process.on('worker', () => ${code})`];
 
-test("the guide's recipe for CI passes the guides' correct scenarios, all on one thread", () => {
+test("the guide's recipe for CI passes the guides' correct scenarios, all on one thread", { tags: ['release'] }, () => {
   const blocks = ['docs/scenarios.md', 'docs/tutorial.md'].flatMap(blocksOf);
   const correct = blocks.flatMap(({ file, code }) =>
     file?.endsWith('.yaml') === true && file !== 'tests/failover.yaml' ? code : [],

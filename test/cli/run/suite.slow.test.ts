@@ -38,50 +38,58 @@ function runBuilt(...words: string[]) {
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
 const whyOf = async (stdin: string) => flatten((await zablab(['run', '-'], { stdin })).out);
 
-test("a folder, many seeds, and JUnit have a single run's block, which that run prints once", async () => {
-  const folder = folderOf(FAILOVER);
-  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
-  const { out: single } = await zablab(['run', file, '--seed', '2']);
-  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
-  expect(block).toMatch(
-    /Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/,
-  );
+test(
+  "a folder, many seeds, and JUnit have a single run's block, which that run prints once",
+  { tags: ['release'] },
+  async () => {
+    const folder = folderOf(FAILOVER);
+    const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+    const { out: single } = await zablab(['run', file, '--seed', '2']);
+    const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+    expect(block).toMatch(
+      /Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/,
+    );
 
-  expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
+    expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
 
-  const commands = [
-    [folder, '--seeds', '2..3', '--junit', junit],
-    [folder, '--seed', '2'],
-    [file, '--seeds', '2..3'],
-  ];
+    const commands = [
+      [folder, '--seeds', '2..3', '--junit', junit],
+      [folder, '--seed', '2'],
+      [file, '--seeds', '2..3'],
+    ];
 
-  for (const words of sampleOf(commands, 1)) {
-    const { code, out } = runBuilt(...words);
-    expect([code, flatten(out)]).toEqual([
-      1,
-      expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`),
-    ]);
-  }
+    for (const words of sampleOf(commands, 1)) {
+      const { code, out } = runBuilt(...words);
+      expect([code, flatten(out)]).toEqual([
+        1,
+        expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`),
+      ]);
+    }
 
-  expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
-});
+    expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
+  },
+);
 
-test("a failure that only other seeds have gets its line, values, and command, and a single run's block in JUnit", async () => {
-  const folder = folderOf(FAILOVER.replace('kill:', 'check: /a exists on all, kill:'));
-  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
-  const { out } = runBuilt(folder, '--seeds', '1..2', '--preset', '3.8.4', '--junit', junit);
+test(
+  "a failure that only other seeds have gets its line, values, and command, and a single run's block in JUnit",
+  { tags: ['release'] },
+  async () => {
+    const folder = folderOf(FAILOVER.replace('kill:', 'check: /a exists on all, kill:'));
+    const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+    const { out } = runBuilt(folder, '--seeds', '1..2', '--preset', '3.8.4', '--junit', junit);
 
-  expect(out.match(/Why\?/g)).toHaveLength(1);
-  expect(flatten(out)).toContain(
-    `in 1 run. With seed 2: ✗ alice: set /a 2 (line 2): Expected ok, but got CONNECTIONLOSS To watch: zablab page ${file} --seed 2`,
-  );
+    expect(out.match(/Why\?/g)).toHaveLength(1);
+    expect(flatten(out)).toContain(
+      `in 1 run. With seed 2: ✗ alice: set /a 2 (line 2): Expected ok, but got CONNECTIONLOSS To watch: zablab page ${file} --seed 2`,
+    );
 
-  const { out: single } = await zablab(['run', file, '--seed', '2', '--preset', '3.8.4']);
-  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
-  expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
-});
+    const { out: single } = await zablab(['run', file, '--seed', '2', '--preset', '3.8.4']);
+    const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+    expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
+  },
+);
 
-test('the failing runs of many settings add up', () => {
+test('the failing runs of many settings add up', { tags: ['release'] }, () => {
   const { out } = runBuilt(
     folderOf('expect: [s1 is down]'),
     '--seeds',
@@ -93,7 +101,7 @@ test('the failing runs of many settings add up', () => {
   expect(out).toMatch(/Fails in 8 of 8 runs: (2 with preset=\S+, ){3}and 2 with other settings\./);
 });
 
-test("one file's result names every release that fails", () => {
+test("one file's result names every release that fails", { tags: ['release'] }, () => {
   const { out } = runBuilt(join(folderOf(FAILOVER), '0.yaml'), '--seeds', '1..2', '--preset', '3.8.4,3.9.5');
   expect(out).toContain('Seed 2 fails with preset=3.8.4. Runs also fail with preset=3.9.5.');
 });
@@ -114,18 +122,22 @@ test('the terminal explains three failing files, and JUnit all of them', async (
   expect(out).toMatch(/3\.yaml.*\n {2}✗ session of alice not expired \(line 4\): False at the end .*\n {2}To watch/);
 });
 
-test('a list of presets says which releases fail, and a repeated flag takes the last', async () => {
-  const folder = folderOf(LONG_OUTAGE);
-  const { code, out } = runBuilt(folder, '--preset', '3.8.4,3.9.5');
+test(
+  'a list of presets says which releases fail, and a repeated flag takes the last',
+  { tags: ['release'] },
+  async () => {
+    const folder = folderOf(LONG_OUTAGE);
+    const { code, out } = runBuilt(folder, '--preset', '3.8.4,3.9.5');
 
-  expect([code, out]).toEqual([
-    1,
-    expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n'),
-  ]);
+    expect([code, out]).toEqual([
+      1,
+      expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n'),
+    ]);
 
-  expect(out).toMatch(/1 with preset=3.9.5. Passes with preset=3.8.4.[^]*Why\?[^]*0.yaml --seed 1 --preset 3.9.5\n/);
-  expect((await zablab(['run', folder, '--preset', '3.9.5', '--preset', '3.8.4'])).code).toBe(0);
-});
+    expect(out).toMatch(/1 with preset=3.9.5. Passes with preset=3.8.4.[^]*Why\?[^]*0.yaml --seed 1 --preset 3.9.5\n/);
+    expect((await zablab(['run', folder, '--preset', '3.9.5', '--preset', '3.8.4'])).code).toBe(0);
+  },
+);
 
 test.for(['nope', '3.8.4,nope'])('--preset %s is reported once', async (preset) => {
   const { code, out, err } = await zablab(['run', folderOf(FAILOVER, LONG_OUTAGE), '--preset', preset]);

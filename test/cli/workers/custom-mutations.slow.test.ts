@@ -16,56 +16,60 @@ export default {
 } satisfies Mutation;
 `;
 
-test("hunt's worker threads load a custom mutation file, and counterexamples name it with its hash", () => {
-  const folder = newFolder();
-  const mine = join(folder, 'mine.ts');
-  writeFileSync(mine, MINE);
+test(
+  "hunt's worker threads load a custom mutation file, and counterexamples name it with its hash",
+  { tags: ['release'] },
+  () => {
+    const folder = newFolder();
+    const mine = join(folder, 'mine.ts');
+    writeFileSync(mine, MINE);
 
-  // In UTF-16, as Windows PowerShell writes it.
-  writeFileSync(
-    join(folder, 'better.ts'),
-    '\ufeffexport const better = (a: number, b: number): boolean => a > b;\n',
-    'utf16le',
-  );
+    // In UTF-16, as Windows PowerShell writes it.
+    writeFileSync(
+      join(folder, 'better.ts'),
+      '\ufeffexport const better = (a: number, b: number): boolean => a > b;\n',
+      'utf16le',
+    );
 
-  const command = (...argv: string[]): { status: number | null; stdout: string; stderr: string } =>
-    runNode(['src/cli/zablab.mjs', ...argv]);
-  const out = join(folder, 'found');
-  const hunted = command(
-    'hunt',
-    '--bug',
-    mine,
-    '--strategy',
-    'mixed',
-    '--jobs',
-    '2',
-    '--seeds',
-    '1..32',
-    '--no-shrink',
-    '--out',
-    out,
-  );
+    const command = (...argv: string[]): { status: number | null; stdout: string; stderr: string } =>
+      runNode(['src/cli/zablab.mjs', ...argv]);
+    const out = join(folder, 'found');
+    const hunted = command(
+      'hunt',
+      '--bug',
+      mine,
+      '--strategy',
+      'mixed',
+      '--jobs',
+      '2',
+      '--seeds',
+      '1..32',
+      '--no-shrink',
+      '--out',
+      out,
+    );
 
-  expect(hunted).toMatchObject({
-    status: 1,
-    stdout: expect.stringMatching(/\(I-RULE\)[^]*Cause: your change \(highest-id@[\da-f]{8}\)\n/),
-  });
+    expect(hunted).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/\(I-RULE\)[^]*Cause: your change \(highest-id@[\da-f]{8}\)\n/),
+    });
 
-  const found = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
-  expect(hunted.stdout).toContain(`zablab page ${found} --bug ${mine}\n`);
-  expect(hunted.stdout).toContain('Your file is needed');
-  expect(command('replay', found)).toMatchObject({
-    status: 2,
-    stderr: expect.stringMatching(/highest-id@[\da-f]{8}/),
-  });
+    const found = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
+    expect(hunted.stdout).toContain(`zablab page ${found} --bug ${mine}\n`);
+    expect(hunted.stdout).toContain('Your file is needed');
+    expect(command('replay', found)).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/highest-id@[\da-f]{8}/),
+    });
 
-  expect(command('replay', found, '--bug-file', mine)).toMatchObject({ status: 0, stderr: '' });
-  writeFileSync(mine, `${MINE}// changed\n`);
-  expect(command('replay', found, '--bug-file', mine)).toMatchObject({
-    status: 0,
-    stderr: expect.stringContaining('code has changed'),
-  });
-});
+    expect(command('replay', found, '--bug-file', mine)).toMatchObject({ status: 0, stderr: '' });
+    writeFileSync(mine, `${MINE}// changed\n`);
+    expect(command('replay', found, '--bug-file', mine)).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('code has changed'),
+    });
+  },
+);
 
 const edit = (text: string): string => `export const mine = { id: 'mine', edits: [{ layer: 'zab', ${text} }] };`;
 

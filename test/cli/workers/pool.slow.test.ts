@@ -36,22 +36,26 @@ async function reportsOf(pool: WorkerPool<HuntTask, ChunkReport>): Promise<Chunk
   return reports.map((report) => ({ ...report, wallMs: 0 }));
 }
 
-test('the pool replaces a worker that dies mid-chunk, and matches single-threaded results', async () => {
-  let started = 0;
-  const pool = openWorkerPool(
-    2,
-    () =>
-      ++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] }),
-    work,
-  );
+test(
+  'the pool replaces a worker that dies mid-chunk, and matches single-threaded results',
+  { tags: ['release'] },
+  async () => {
+    let started = 0;
+    const pool = openWorkerPool(
+      2,
+      () =>
+        ++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] }),
+      work,
+    );
 
-  const reports = await reportsOf(pool);
-  expect(started).toBe(3);
-  expect(reports.some(({ find }) => find !== null)).toBe(true);
-  expect(reports).toEqual(await reportsOf(openWorkerPool(1, () => new Worker(script, { workerData: [] }), work)));
-});
+    const reports = await reportsOf(pool);
+    expect(started).toBe(3);
+    expect(reports.some(({ find }) => find !== null)).toBe(true);
+    expect(reports).toEqual(await reportsOf(openWorkerPool(1, () => new Worker(script, { workerData: [] }), work)));
+  },
+);
 
-test('the pool gives up on a chunk that crashes every worker', async () => {
+test('the pool gives up on a chunk that crashes every worker', { tags: ['release'] }, async () => {
   const pool = openWorkerPool(2, () => new Worker(DYING, { eval: true, workerData: [] }), work);
   await expect(pool.run({ settings, first: 1, last: 1, code: null })).rejects.toThrow('exited with code 1');
   await pool.close();

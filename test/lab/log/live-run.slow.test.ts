@@ -51,40 +51,44 @@ test("without actions, a live run is the grader's", () => {
   }
 });
 
-test('a run that is played bit by bit equals its replay, and a correct program answers every request once the faults end', async () => {
-  const plans = fc.oneof(fc.constantFrom(3, 5).map(makeManualPlan), fc.constantFrom(...PLANS));
-  await fc.assert(
-    fc.property(
-      plans,
-      fc.array(fc.tuple(command, fc.integer({ min: 1, max: 500_000 })), { maxLength: 12 }),
-      (plan, steps) => {
-        const live = openLiveRun(plan, raft);
-        const actions: LiveAction[] = [];
-        const repairs: [LiveCommand, number][] = [
-          [{ do: 'heal' }, 1],
-          [{ do: 'restart', servers: [...live.run.names.keys()] }, 4e6],
-        ];
+test(
+  'a run that is played bit by bit equals its replay, and a correct program answers every request once the faults end',
+  { tags: ['release'] },
+  async () => {
+    const plans = fc.oneof(fc.constantFrom(3, 5).map(makeManualPlan), fc.constantFrom(...PLANS));
+    await fc.assert(
+      fc.property(
+        plans,
+        fc.array(fc.tuple(command, fc.integer({ min: 1, max: 500_000 })), { maxLength: 12 }),
+        (plan, steps) => {
+          const live = openLiveRun(plan, raft);
+          const actions: LiveAction[] = [];
+          const repairs: [LiveCommand, number][] = [
+            [{ do: 'heal' }, 1],
+            [{ do: 'restart', servers: [...live.run.names.keys()] }, 4e6],
+          ];
 
-        advanceLiveRun(live, actions, 1000 * (steps.length + 1) ** 2);
-        for (const [each, us] of [...steps, ...repairs]) {
-          actions.push({ ...each, at: live.reached + 1 });
-          expect(canContinue(live, actions)).toBe(true);
-          advanceLiveRun(live, actions, live.reached + us);
-        }
+          advanceLiveRun(live, actions, 1000 * (steps.length + 1) ** 2);
+          for (const [each, us] of [...steps, ...repairs]) {
+            actions.push({ ...each, at: live.reached + 1 });
+            expect(canContinue(live, actions)).toBe(true);
+            advanceLiveRun(live, actions, live.reached + us);
+          }
 
-        expect(canContinue(live, actions.slice(1))).toBe(false);
-        const replay = play(plan, actions, live.reached);
-        expect(replay).toMatchObject({ end: null, hash: outcomeSoFar(live.run).hash });
-        expect(replay.calls.length).toBeGreaterThanOrEqual(actions.filter((each) => each.do === 'request').length);
-        const faults = readTrace(serializeTrace(replay), 'live').events.filter(
-          ({ type, at }) => type === 'crash' && at >= actions[0]!.at,
-        );
-        expect(faults.filter(({ at }) => !actions.some((each) => each.at === at))).toEqual([]);
-      },
-    ),
-    { numRuns: 25 },
-  );
-});
+          expect(canContinue(live, actions.slice(1))).toBe(false);
+          const replay = play(plan, actions, live.reached);
+          expect(replay).toMatchObject({ end: null, hash: outcomeSoFar(live.run).hash });
+          expect(replay.calls.length).toBeGreaterThanOrEqual(actions.filter((each) => each.do === 'request').length);
+          const faults = readTrace(serializeTrace(replay), 'live').events.filter(
+            ({ type, at }) => type === 'crash' && at >= actions[0]!.at,
+          );
+          expect(faults.filter(({ at }) => !actions.some((each) => each.at === at))).toEqual([]);
+        },
+      ),
+      { numRuns: 25 },
+    );
+  },
+);
 
 test('a cut link carries nothing in either direction, and a stale read ends the run', () => {
   const cuts = [1, 2].map((other): LiveAction => ({ do: 'link', ends: [0, other], isCut: true, at: other }));

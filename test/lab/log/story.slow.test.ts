@@ -80,23 +80,27 @@ function checkSentences(outcome: RunOutcome, verbsSeen: Set<string>): string[] {
   });
 }
 
-test.for(READABLE)('the sentences about %s agree with the disk, in a correct and a wrong program', (layout) => {
-  const correct = studentRaft(layout);
-  const wrong = edited(correct, [ALWAYS_TRUNCATES]);
-  const seeds = sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1).map((seed) => seed + READABLE.indexOf(layout));
-  const runs = [firstFailure(wrong, 4), ...seeds.flatMap((seed) => [play(correct, 6, seed), play(wrong, 5, seed)])];
+test.for(READABLE)(
+  'the sentences about %s agree with the disk, in a correct and a wrong program',
+  { tags: ['release'] },
+  (layout) => {
+    const correct = studentRaft(layout);
+    const wrong = edited(correct, [ALWAYS_TRUNCATES]);
+    const seeds = sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1).map((seed) => seed + READABLE.indexOf(layout));
+    const runs = [firstFailure(wrong, 4), ...seeds.flatMap((seed) => [play(correct, 6, seed), play(wrong, 5, seed)])];
 
-  const verbs = new Set<string>();
-  expect(runs.flatMap((run) => checkSentences(run, verbs))).toEqual([]);
-  expect([...verbs]).toEqual(expect.arrayContaining(['stores', 'deletes', 'compacts']));
-});
+    const verbs = new Set<string>();
+    expect(runs.flatMap((run) => checkSentences(run, verbs))).toEqual([]);
+    expect([...verbs]).toEqual(expect.arrayContaining(['stores', 'deletes', 'compacts']));
+  },
+);
 
 test.for([
   ['Raft', RAFT],
   ['Zab', ZAB_PHASES],
   ['Paxos', PAXOS],
   ["a student's Raft", studentRaft('a key per entry, from 0')],
-] as const)('compaction in %s is never a loss', ([, source]) => {
+] as const)('compaction in %s is never a loss', { tags: ['release'] }, ([, source]) => {
   const texts = sampleOf([1, 2, 3, 4], 1).flatMap((seed) =>
     tellRun(play(source, 7, seed)).story.rows.map(({ text }) => text),
   );

@@ -52,7 +52,7 @@ test("counting changes no run, and rules that equal ZooKeeper's are consulted wi
 test.for<[string, DecisionEdit]>([
   ['function', { layer: 'zab', set: 'voteBeats', to: (candidate, mine) => candidate.leader > mine.leader }],
   ['value', { layer: 'client', set: 'rearmsWatches', to: false }],
-])('a changed %s shows an effect in exactly the runs that differ without it', ([kind, edit]) => {
+])('a changed %s shows an effect in exactly the runs that differ without it', { tags: ['release'] }, ([kind, edit]) => {
   const mutations = change(kind, [edit]);
   const seeds = [1, 2, 3, 4, 5, 6];
   const differs = seeds.map(

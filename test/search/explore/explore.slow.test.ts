@@ -134,15 +134,19 @@ test.for<[string, string, RunOptions, BoundOverrides]>([
   ['timeouts that come early', 'one-write', {}, { timeouts: 1, depth: 3 }],
   ['a follower that joins', 'joining-follower', {}, {}],
   ['two writers, fine', 'two-writers', { mode: 'fine' }, { depth: repeats(14, 8) }],
-])("caching transitions doesn't change an exploration's result: %s", ([, name, options, bounds]) => {
-  const oracle = startExploration(buildExplorationModel(model(name), options, bounds), { remembers: false });
-  for (const _ of oracle.slices);
-  const quick = startExploration(buildExplorationModel(model(name), options, bounds));
-  for (const _ of quick.slices);
-  expect(explorationResult(quick)).toEqual(explorationResult(oracle));
-  expect(oracle.search.stepper.performed).toBe(explorationResult(oracle).transitions);
-  expect(quick.search.stepper.performed).toBeLessThan(oracle.search.stepper.performed);
-});
+])(
+  "caching transitions doesn't change an exploration's result: %s",
+  { tags: ['release'] },
+  ([, name, options, bounds]) => {
+    const oracle = startExploration(buildExplorationModel(model(name), options, bounds), { remembers: false });
+    for (const _ of oracle.slices);
+    const quick = startExploration(buildExplorationModel(model(name), options, bounds));
+    for (const _ of quick.slices);
+    expect(explorationResult(quick)).toEqual(explorationResult(oracle));
+    expect(oracle.search.stepper.performed).toBe(explorationResult(oracle).transitions);
+    expect(quick.search.stepper.performed).toBeLessThan(oracle.search.stepper.performed);
+  },
+);
 
 test.for(['add: s3', 'upgrade: { server: s2, to: 3.9.5 }'])(
   '%s is allowed before an exploration starts, but not during it',

@@ -37,6 +37,7 @@ function explain(text: string) {
 
 test.for(everyNth([0, 1, 2, 3, 4], 5, 1))(
   'classic mistake %i is found and blamed on the application, and its faults are harmless with the safeguard',
+  { tags: ['release'] },
   (i) => {
     const repro = firstRepro(classicMistakes()[i]!);
     const { blame, steps } = explain(repro);
@@ -99,7 +100,7 @@ test('chaos injects only the faults that a client allows', () => {
   expect([...new Set(faults)].sort()).toEqual(['kill pool', 'pause sleepy']);
 });
 
-test("the workbench's search finds an application's bug, and keeps the recovery phase", () => {
+test("the workbench's search finds an application's bug, and keeps the recovery phase", { tags: ['release'] }, () => {
   const text = classicMistakes()[1]!;
   const scenario = parseScenario(text, 'app');
   const from = playScript(scenario, {}).simulation.ensemble.world.events;

@@ -34,7 +34,7 @@ function hunt(setUp: string, script: readonly object[], skipsExtraRuns = false) 
 
 const READY = { until: 'app reports role ready' };
 
-test("extra runs find a first start that isn't atomic, and each seed keeps its own run", () => {
+test("extra runs find a first start that isn't atomic, and each seed keeps its own run", { tags: ['release'] }, () => {
   const setUp = `if (!(await zk.exists('/app'))) { await zk.create('/app'); await zk.create('/app/config', '1'); }`;
   const [now, before] = [hunt(setUp, [READY]), hunt(setUp, [READY], true)];
   expect(now.find(({ find }) => find !== null)?.find?.repro).toContain('violates: I-APP');
@@ -46,6 +46,7 @@ test("extra runs find a first start that isn't atomic, and each seed keeps its o
 
 test.for([{ ...READY, within: '3s' }, { wait: '3s' }])(
   "a setup that a fault delays past %j isn't a finding",
+  { tags: ['release'] },
   (wait) => {
     const setUp = `for (const path of ['/app', '/app/config']) if (!(await zk.exists(path))) await zk.create(path);`;
     expect(hunt(setUp, [wait, { admin: 'set /app/config 1' }]).flatMap(({ find }) => find ?? [])).toEqual([]);

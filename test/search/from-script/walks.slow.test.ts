@@ -60,15 +60,19 @@ test('a walk holds a write until a provoked write has overtaken it, and its seed
   expect(makeSeedRunner({ ...SETTINGS, script: LATE_WRITE, skipsExtraRuns: true })(16).find).toBeNull();
 });
 
-test('a chunk that has to stop finishes its first seed, and counts no seed whose walks were cut short', () => {
-  const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 15, last: 17 };
-  const stopAfter = (answers: number) =>
-    runChunk(task, { now: () => 0, supervise: (run) => run(), shouldStop: () => answers-- <= 0 });
+test(
+  'a chunk that has to stop finishes its first seed, and counts no seed whose walks were cut short',
+  { tags: ['release'] },
+  () => {
+    const task = { settings: { ...SETTINGS, script: LATE_WRITE }, first: 15, last: 17 };
+    const stopAfter = (answers: number) =>
+      runChunk(task, { now: () => 0, supervise: (run) => run(), shouldStop: () => answers-- <= 0 });
 
-  // The first question comes before seed 16, and the next ones during its walks.
-  expect(stopAfter(0)).toMatchObject({ last: 15, find: null, totals: { runs: 1 } });
-  expect(stopAfter(1)).toEqual(stopAfter(0));
-});
+    // The first question comes before seed 16, and the next ones during its walks.
+    expect(stopAfter(0)).toMatchObject({ last: 15, find: null, totals: { runs: 1 } });
+    expect(stopAfter(1)).toEqual(stopAfter(0));
+  },
+);
 
 test('a walk can hold a write until its rival has got further', () => {
   const source = `export async function reporter(zk) {

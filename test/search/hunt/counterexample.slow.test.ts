@@ -64,7 +64,7 @@ test("a hunt's I-LIVE violation is reproduced even when it falls between the hun
   expect.unreachable('no run of the theme has it');
 });
 
-test('a counterexample can include added servers, and they keep their names', () => {
+test('a counterexample can include added servers, and they keep their names', { tags: ['release'] }, () => {
   const selection = selectionOf('ZOOKEEPER-2172');
   for (let seed = 1; seed <= 100; seed++) {
     const result = runHuntPlan(makeHuntPlan('members', String(seed)), decisionsForBugs(selection), {
@@ -134,32 +134,36 @@ test('every hunt action survives a round trip through a script line', () => {
   );
 });
 
-test('every strategy makes the same choices with and without mutations until the runs diverge', () => {
-  const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
-  let diverged = 0;
-  for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
-    for (let seed = 1; seed <= repeats(6, 1); seed++) {
-      const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
-        const hashes: string[] = [];
-        const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
-          onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
+test(
+  'every strategy makes the same choices with and without mutations until the runs diverge',
+  { tags: ['release'] },
+  () => {
+    const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
+    let diverged = 0;
+    for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
+      for (let seed = 1; seed <= repeats(6, 1); seed++) {
+        const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
+          const hashes: string[] = [];
+          const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
+            onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
+          });
+          return { hashes, result };
         });
-        return { hashes, result };
-      });
 
-      expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
-      const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
-      if (at === -1) continue;
+        expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
+        const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
+        if (at === -1) continue;
 
-      diverged += 1;
-      const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
-      expect(before(plain)).toEqual(before(other));
+        diverged += 1;
+        const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
+        expect(before(plain)).toEqual(before(other));
+      }
     }
-  }
-  expect(diverged).toBeGreaterThan(repeats(10, 2));
-});
+    expect(diverged).toBeGreaterThan(repeats(10, 2));
+  },
+);
 
-test('a hunt identifies which of several mutations caused a violation', () => {
+test('a hunt identifies which of several mutations caused a violation', { tags: ['release'] }, () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');
   const decisions = decisionsForBugs(selection);
 

@@ -23,7 +23,7 @@ test("a plain hunt's first three chunks violate nothing", () => {
 
 const SEEDS = repeats(500, 2);
 
-test(`the release script raises no alarm in the first ${SEEDS} seeds`, () => {
+test(`the release script raises no alarm in the first ${SEEDS} seeds`, { tags: ['release'] }, () => {
   const argv = [
     'scripts/release-hunts.mjs',
     '--fixed',

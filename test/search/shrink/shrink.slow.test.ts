@@ -73,11 +73,15 @@ describe("R21: shrinking removes what a bug doesn't need", () => {
     'zookeeper-4712',
   ];
 
-  test.for(everyNth(names, 3))('%s with 25 extra lines shrinks to at most 12 deviations and still replays', (name) => {
-    const text = noisy(name, 25);
-    expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
-    expectSmall(text, 12);
-  });
+  test.for(everyNth(names, 3))(
+    '%s with 25 extra lines shrinks to at most 12 deviations and still replays',
+    { tags: ['release'] },
+    (name) => {
+      const text = noisy(name, 25);
+      expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
+      expectSmall(text, 12);
+    },
+  );
 });
 
 test('shrinking replaces a preset with the mutation that caused the violation', () => {
@@ -118,7 +122,7 @@ test('shrinking is deterministic, and shrinking again keeps the same number of d
   expect(shrunk(first.text).deviations).toBe(first.deviations);
 });
 
-test('every intermediate result of shrinking still violates the invariant', () => {
+test('every intermediate result of shrinking still violates the invariant', { tags: ['release'] }, () => {
   const open = opened(noisy('zookeeper-4394', 10));
   let fewest = open.from;
   for (let i = 0; open.passes.next().done !== true; i++) {
@@ -129,8 +133,11 @@ test('every intermediate result of shrinking still violates the invariant', () =
   expect(fewest).toBeLessThan(open.from);
 });
 
-test('shrinking ends the faults earlier when no single line of a liveness failure can be removed', () => {
-  const { shrinking, from } = opened(`name: an election that never ends
+test(
+  'shrinking ends the faults earlier when no single line of a liveness failure can be removed',
+  { tags: ['release'] },
+  () => {
+    const { shrinking, from } = opened(`name: an election that never ends
 seed: episodes 5006
 mutations: vote-without-epoch
 mode: coarse
@@ -173,12 +180,13 @@ script:
 expect:
   - violates: I-LIVE
 `);
-  const pass = endFaultsEarlier(shrinking);
-  while (pass.next().done !== true);
-  expect(countSteps(shrinking.best)).toBeLessThan(from);
-});
+    const pass = endFaultsEarlier(shrinking);
+    while (pass.next().done !== true);
+    expect(countSteps(shrinking.best)).toBeLessThan(from);
+  },
+);
 
-test('a counterexample that stays long is replaced by a shorter one for the same bug', () => {
+test('a counterexample that stays long is replaced by a shorter one for the same bug', { tags: ['release'] }, () => {
   const settings = {
     preset: 'fixed',
     mutations: ['log-before-propose'],

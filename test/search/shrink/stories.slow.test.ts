@@ -62,30 +62,34 @@ test("minimizing removes the load and the settings that didn't matter", () => {
   expect(Object.keys(after.scenario.document.ensemble ?? {})).toEqual([]);
 });
 
-test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
-  const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
-  const hunt = makeHunt({
-    settings,
-    first: 33,
-    last: 100,
-    shard: { index: 1, of: 1 },
-    goesOn: false,
-    inSeedOrder: true,
-  });
+test(
+  '"Minimized from" counts the run that was minimized, if that replaced the one that was found',
+  { tags: ['release'] },
+  () => {
+    const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
+    const hunt = makeHunt({
+      settings,
+      first: 33,
+      last: 100,
+      shard: { index: 1, of: 1 },
+      goesOn: false,
+      inSeedOrder: true,
+    });
 
-  const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
-  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) {
-    addChunkReport(hunt, runChunk(task, host), task, 0);
-  }
+    const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
+    for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) {
+      addChunkReport(hunt, runChunk(task, host), task, 0);
+    }
 
-  const found = hunt.found[0]!;
-  const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
-  while (steps.next().done !== true);
-  const { reproSeed, deviationsBefore } = refinement.result();
-  const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
-  expect(deviationsBefore).not.toBe(found.deviations);
-  expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
-});
+    const found = hunt.found[0]!;
+    const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
+    while (steps.next().done !== true);
+    const { reproSeed, deviationsBefore } = refinement.result();
+    const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
+    expect(deviationsBefore).not.toBe(found.deviations);
+    expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
+  },
+);
 
 /** s3 and s4 commit a session and a write, and then s1 and s2 go on without either. */
 const SPLIT = `name: split
@@ -157,7 +161,7 @@ ensemble: { ${SHORT_TICKS} }
 script: [kill: s1, wait: 4s, calm: all, kill: s2, wait: 9s]`,
     /s1 steps down It gives up because it timed out waiting for a quorum.*elected no leader/,
   ],
-] as const)('the story %s', async ([, text, expected]) => {
+] as const)('the story %s', { tags: ['release'] }, async ([, text, expected]) => {
   const file = join(newFolder(), 'story.yaml');
   writeFileSync(file, `clients: [c1]\n${text}\n`);
   expect((await zablab(['explain', file])).out.replaceAll(/\s+/g, ' ')).toMatch(expected);

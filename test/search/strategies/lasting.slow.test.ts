@@ -47,6 +47,7 @@ const SEEDS_WITH_MORE_RUNS = [
 
 test.for(sampleWhere(SEEDS_WITH_MORE_RUNS, ({ seed }) => seed === 37))(
   'seed $seed keeps its varied run, and the totals count seeds',
+  { tags: ['release'] },
   ({ seed, added }) => {
     const [thorough, varied] = [totalsOf('thorough', seed - 1, seed + 1), totalsOf('varied', seed - 1, seed + 1)];
     const addedEvents = added.reduce((sum, strategy) => sum + totalsOf(strategy, seed, seed).events, 0);
@@ -57,7 +58,7 @@ test.for(sampleWhere(SEEDS_WITH_MORE_RUNS, ({ seed }) => seed === 37))(
   },
 );
 
-test('lasting runs hold faults for seconds, draw dns and workloads, and violate nothing', () => {
+test('lasting runs hold faults for seconds, draw dns and workloads, and violate nothing', { tags: ['release'] }, () => {
   const verbs = new Set<string | null>();
   const violated: number[] = [];
   let longestUs = 0;
@@ -134,7 +135,7 @@ test(
   },
 );
 
-test('the report counts the lasting runs beside the seeds', async () => {
+test('the report counts the lasting runs beside the seeds', { tags: ['release'] }, async () => {
   expect((await hunt('--seeds 33..37')).out).toContain(
     '5 runs (and 2 more with lasting faults, plus walks for 1 seed), ',
   );

@@ -24,6 +24,7 @@ const BROKEN = [
 
 test.for(everyNth(BROKEN, 2, 1))(
   'a sweep breaks %s, and each finding is that file with the fault added',
+  { tags: ['release'] },
   async ([name, expectation, cause, seeds]) => {
     const text = readFileSync(fileOf(name), 'utf8');
     const { code, findings } = await sweep(text, '--runs', seeds, '--out', newFolder());
@@ -97,7 +98,7 @@ test("a correct application isn't blamed for a setup that the fault has spoiled"
   expect(code).toBe(0);
 });
 
-test('an application is blamed for its own mistake after the setup', async () => {
+test('an application is blamed for its own mistake after the setup', { tags: ['release'] }, async () => {
   const program = `export async function app(zk) {
     while (!(await zk.create('/jobs/a').catch(() => zk.sleep(500))));
     zk.report({ role: 'done' });
@@ -140,6 +141,7 @@ test.for([
 
 test.for([[{ until: 'app reports role done' }], [{ kill: 's1' }], []])(
   "a program that starts by itself isn't blamed for a spoiled setup: %j",
+  { tags: ['release'] },
   async (rest) => {
     const script = [{ until: 'all serving', within: '5s' }, { admin: 'create /config' }, ...rest];
     const result = await sweep(

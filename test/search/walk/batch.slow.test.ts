@@ -20,7 +20,7 @@ const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) =>
 const batches = [runBatch(23), runBatch(27)];
 const walks = batches.flatMap((batch) => batch.walks);
 
-test("a seed's batch doesn't depend on the batches before it", () => {
+test("a seed's batch doesn't depend on the batches before it", { tags: ['release'] }, () => {
   expect(runBatch(23).walks.map(({ acts }) => acts)).toEqual(batches[0]!.walks.map(({ acts }) => acts));
 });
 
@@ -41,7 +41,7 @@ test('walks freeze, crash, and partition servers, and violate nothing', () => {
   expect(walks.flatMap(({ violations }) => violations)).toEqual([]);
 });
 
-test('every action of every walk can be written as a script line', () => {
+test('every action of every walk can be written as a script line', { tags: ['release'] }, () => {
   // This seed would freeze a booting server's main thread, which has no name.
   for (const walk of runBatch(7).walks) {
     const script = actionsToScriptLines(walk);

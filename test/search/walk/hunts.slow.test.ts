@@ -37,7 +37,7 @@ test.for([
   ['ended-session-writes', 16, 'I-SESS'],
   ['leader-keeps-unlogged-write', 43, 'I-LOG'],
   ['promoted-observer-skips-log', 60, 'I-LOSS'],
-] as const)('walks find %s, and blame only that bug', ([bug, seed, property]) => {
+] as const)('walks find %s, and blame only that bug', { tags: ['release'] }, ([bug, seed, property]) => {
   const mutations = ['ended-session-writes', 'leader-keeps-unlogged-write', 'promoted-observer-skips-log'];
   const { find } = makeSeedRunner({ ...FIXED, mutations })(seed);
   expect(find).toMatchObject({ property, mutations: [bug], repro: expect.any(String) });
@@ -61,7 +61,7 @@ test("a violation in a seed's earlier runs is reported as it was without walks",
   expect(find).toEqual(makeSeedRunner({ ...settings, strategy: 'varied' })(33).find);
 });
 
-test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', async () => {
+test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', { tags: ['release'] }, async () => {
   const folder = newFolder();
   cpSync('test/kept/hunt-0.10.0', folder, { recursive: true });
   const expected = {

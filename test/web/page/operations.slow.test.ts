@@ -116,17 +116,21 @@ test('a run that is refused after overtaking another leaves the shown one workin
   });
 });
 
-test('a link into a long run draws its first frame after one request, and an action ends the journey', async () => {
-  const page = startPage('#s=basics/first-steps&e=1000000', SLOW);
-  await page.pass(SLOW.delayMs);
-  expect(page.getState()).toMatchObject({ phase: 'ready', playback: { kind: 'catching-up', to: 1_000_000 } });
+test(
+  'a link into a long run draws its first frame after one request, and an action ends the journey',
+  { tags: ['release'] },
+  async () => {
+    const page = startPage('#s=basics/first-steps&e=1000000', SLOW);
+    await page.pass(SLOW.delayMs);
+    expect(page.getState()).toMatchObject({ phase: 'ready', playback: { kind: 'catching-up', to: 1_000_000 } });
 
-  void page.performLine('kill', 's1');
-  await page.settle();
-  expect(page.getState().clicks).toMatchObject([{ after: 25_000 }]);
-});
+    void page.performLine('kill', 's1');
+    await page.settle();
+    expect(page.getState().clicks).toMatchObject([{ after: 25_000 }]);
+  },
+);
 
-test('a rerun returns to an event that takes several requests', async () => {
+test('a rerun returns to an event that takes several requests', { tags: ['release'] }, async () => {
   const page = await openPage(`${LIVE}&e=25000`);
   const { scenario, cursor } = page.getState();
   const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, cause: 'look' });
@@ -221,6 +225,7 @@ async function finishStep(page: VirtualPage): Promise<void> {
 
 test.for(['pitfalls/sequence-number-as-token', 'lessons/03-did-it-happen', 'lessons/12-the-day-they-forgot'])(
   'Back shows each step of %s as the reader left it, and Next goes on',
+  { tags: ['release'] },
   async (id) => {
     const page = await openPage(`#s=${id}`);
     const left = [];
@@ -248,6 +253,7 @@ test.for(['pitfalls/sequence-number-as-token', 'lessons/03-did-it-happen', 'less
 
 test.for(['pitfalls/sequence-number-as-token', 'lessons/05-two-crowns', 'lessons/12-the-day-they-forgot'])(
   'after a reload, Back and Next show each step of %s as the reader left it',
+  { tags: ['release'] },
   async (id) => {
     const before = await openPage(`#s=${id}`);
     await finishStep(before);
@@ -344,6 +350,7 @@ const LESSON_EXITS: Record<string, (page: VirtualPage) => unknown> = {
 
 test.for(Object.keys(LESSON_EXITS))(
   'a step that begins again hides how it went, until the reader leaves by %s',
+  { tags: ['release'] },
   async (exit) => {
     const page = await openPage('#s=pitfalls/wiping-a-voter&step=3');
     const unplayed = lessonStateOf(page);

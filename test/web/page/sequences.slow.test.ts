@@ -21,6 +21,6 @@ const SEQUENCES: Readonly<Record<Subject, number>> = {
 };
 const TRIED = (Object.keys(SEQUENCES) as Subject[]).filter((subject) => SEQUENCES[subject] > 0);
 
-test.for(TRIED)('on %s, hurrying and round trips change nothing', (subject) =>
+test.for(TRIED)('on %s, hurrying and round trips change nothing', { tags: ['release'] }, (subject) =>
   checkSequences(subject, SEQUENCES[subject]),
 );

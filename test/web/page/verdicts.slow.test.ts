@@ -128,6 +128,7 @@ test.for([
   ['violation-ahead', withoutExpectations('bugs/close-without-a-word')],
 ] as const)(
   'at the start of script %#, the bar goes from no verdict to %s, as the command does',
+  { tags: ['release'] },
   async ([status, text]) => {
     const page = startPage(linkTo(text));
     const seen = new Set<string>();

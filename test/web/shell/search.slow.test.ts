@@ -81,7 +81,7 @@ test.for([
   ['how big can a znode be', 'znode'],
   ['where is my lesson progress saved', 'reference/workbench#keep-your-work'],
   ['why did my watch fire only once', 'Watching for changes'],
-] as const)('"%s" has %s among its first three results', ([query, wanted]) => {
+] as const)('"%s" has %s among its first three results', { tags: ['release'] }, ([query, wanted]) => {
   const firstThree = searchSite(query).slice(0, 3);
   expect(firstThree.flatMap(({ key, title }) => [key, title])).toContain(wanted);
 });

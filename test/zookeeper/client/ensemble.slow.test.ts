@@ -130,6 +130,7 @@ const seeds = [1, 2, 3, 4, 5, 6];
 
 test.for(['fine', 'coarse'] as const)(
   'nothing goes back, replies and writes keep their order, events come before the news and none is lost: %s [CLI-08, CLI-10, WATCH-28, WATCH-29, WATCH-33, WATCH-36, WATCH-39]',
+  { tags: ['release'] },
   (mode) => {
     const runs = sampleOf(seeds, 2).map((seed) => play({ seed, mode, kills: seed % 2 === 0 }));
     expect(runs.flatMap(({ bad }) => bad)).toEqual([]);

@@ -23,7 +23,7 @@ const TIMEOUT_MS = 1_800_000;
 
 test.for(Object.entries(CHANGES))(
   'fixed loses nothing and recovers from any crashes while %s',
-  { timeout: TIMEOUT_MS },
+  { tags: ['release'], timeout: TIMEOUT_MS },
   ([, change]) => {
     // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
     const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
