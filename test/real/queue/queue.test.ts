@@ -122,14 +122,18 @@ suite('redis', findRedis(), () => {
     expect(filesIn(there)).toEqual(filesIn(here));
   });
 
-  test('a queued hunt of an application carries its source, and gives the same files', { tags: ['release'] }, async () => {
-    const [here, there] = [newFolder(), newFolder()];
-    const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
-    await work();
-    expect((await zablab([...hunt, '--queue', redis.url, '--out', there])).out).toContain('(I-APP)');
-    await zablab([...hunt, '--jobs', '1', '--out', here]);
-    expect(filesIn(there)).toEqual(filesIn(here));
-  });
+  test(
+    'a queued hunt of an application carries its source, and gives the same files',
+    { tags: ['release'] },
+    async () => {
+      const [here, there] = [newFolder(), newFolder()];
+      const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
+      await work();
+      expect((await zablab([...hunt, '--queue', redis.url, '--out', there])).out).toContain('(I-APP)');
+      await zablab([...hunt, '--jobs', '1', '--out', here]);
+      expect(filesIn(there)).toEqual(filesIn(here));
+    },
+  );
 
   test('a queued experiment gives the same results as one in this process', { tags: ['release'] }, async () => {
     await work();
