@@ -118,4 +118,4 @@ function followPage(page: string): void {
 }
 
 test.for(FIRST_PAGES)('the commands in %s print what the page shows', followPage);
-test.for(LATER_PAGES)('the commands in %s print what the page shows', { tags: ['release'] }, followPage);
+test.for(LATER_PAGES)('the commands in the further page %s print what it shows', { tags: ['release'] }, followPage);

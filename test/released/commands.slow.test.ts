@@ -35,4 +35,8 @@ const CHEAP_RESULTS = SIMULATED.filter(({ line }) => !COSTLY.test(line));
 const COSTLY_RESULTS = SIMULATED.filter(({ line }) => COSTLY.test(line));
 
 test.for(CHEAP_RESULTS)('$line answers as it did in the last release', expectSameAnswer);
-test.for(COSTLY_RESULTS)('$line answers as it did in the last release', { tags: ['release'] }, expectSameAnswer);
+test.for(COSTLY_RESULTS)(
+  'the long $line answers as it did in the last release',
+  { tags: ['release'] },
+  expectSameAnswer,
+);
