@@ -44,7 +44,7 @@ test('an option goes to the long tiers, the release tests, or the soak', () => {
 
 test('CI prints its time, also after a failure', () => {
   for (const failing of ['', 'npx']) {
-    expect(runCi(['slow'], failing).stdout).toMatch(/^CI took \d+ min \d+ s, and \d+ s of CPU time\.\n$/m);
+    expect(runCi(['slow'], failing).stdout).toMatch(/^CI took \d+ min \d+ s, and \d+ s of CPU time, .*\n$/m);
   }
 });
 

@@ -64,7 +64,7 @@ test('the mode "release" runs only the tests with that tag', () => {
   expect(output).toContain('\n2 passed, 0 failed\n');
 });
 
-test('a run names its ten slowest tests, slowest first', () => {
+test('a run names its ten slowest tests, slowest first', { tags: ['release'] }, () => {
   const waits =
     "test.for([...Array(11).fill(0), 2100])('waits %i ms', (ms) => new Promise((done) => setTimeout(done, ms)));";
   const output = outputOf('slow', { 'waits.test.js': waits });
