@@ -1,13 +1,14 @@
 /**
- * What a script remembers of earlier events: the paths that `as` has named, how sessions ended, and the last commit. It
- * forks with the world.
+ * What a script remembers of earlier events: the paths that `as` has named, how sessions ended, pauses, and the last
+ * commit. It forks with the world.
  */
 
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { counterOf, type Zxid } from '../base/zxid.ts';
+import { nodeOf } from '../kernel/node-index.ts';
 import type { World } from '../kernel/world.ts';
-import { notesOf, type EventNote } from './note.ts';
+import { notesOf, type ActionNote, type EventNote } from './note.ts';
 import { recordSessionNote, type SessionRecord } from './session-record.ts';
 
 export interface NamedPath {
@@ -17,10 +18,19 @@ export interface NamedPath {
   readonly path: string | null;
 }
 
+interface Pause {
+  readonly node: number;
+  readonly from: number;
+  /** Null while it lasts. */
+  readonly to: number | null;
+}
+
 interface ScriptMemory extends Item {
   readonly type: 'script-memory';
   readonly paths: readonly NamedPath[];
   readonly sessions: SessionRecord;
+  /** Each process's latest. */
+  readonly pauses: readonly Pause[];
   /** No server need know it, since the leader that committed it may be down. */
   readonly lastCommit: Zxid;
   /** The epoch of the latest established leader; null before the first. */
@@ -31,6 +41,7 @@ const EMPTY: ScriptMemory = {
   type: 'script-memory',
   paths: [],
   sessions: { known: [], expiries: [] },
+  pauses: [],
   lastCommit: 0,
   epoch: null,
 };
@@ -55,7 +66,9 @@ export function rememberEvent(world: World): void {
 function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null {
   switch (note.type) {
     case 'acted': {
-      if (note.action.type !== 'invoke' || note.action.as === undefined) return null;
+      if (note.action.type !== 'invoke') return pauseChangeFor(world, note);
+      if (note.action.as === undefined) return null;
+
       const { as: name, call } = note.action;
       return {
         paths: [...scriptMemoryOf(world).paths.filter((each) => each.name !== name), { name, call, path: null }],
@@ -79,6 +92,18 @@ function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null 
     default:
       return sessionChangeFor(world, note);
   }
+}
+
+function pauseChangeFor(world: World, { action, applied }: ActionNote): Pick<ScriptMemory, 'pauses'> | null {
+  const { pauses } = scriptMemoryOf(world);
+  if (action.type === 'pause' && applied) {
+    const { node } = action;
+    return { pauses: [...pauses.filter((each) => each.node !== node), { node, from: world.now, to: null }] };
+  }
+
+  const hasEnded = ({ node, to }: Pause): boolean => to === null && !peek(world.parts, nodeOf(world, node).part).paused;
+  if (!pauses.some(hasEnded)) return null;
+  return { pauses: pauses.map((each) => (hasEnded(each) ? { ...each, to: world.now } : each)) };
 }
 
 function sessionChangeFor(world: World, note: EventNote): Pick<ScriptMemory, 'sessions'> | null {

@@ -12,11 +12,23 @@ import { describeReplies, findQuestion, measureWait } from './line-answer.ts';
 import { compareLines, haveRepliesDiffered, haveWaitsDiffered, type ComparedLine } from './line-table.ts';
 import { countLostWrites, type RunOutcome } from './outcome.ts';
 import { answerPlainly } from './plain-answer.ts';
-import { computeSpread, dependsOnSetting, listAsked, type Figure, type Spread, type Summary } from './summary.ts';
+import {
+  computeSpread,
+  dependsOnSetting,
+  hasNoJudgedRun,
+  listAsked,
+  type Figure,
+  type Spread,
+  type Summary,
+} from './summary.ts';
 
 /** Returns each sentence in pieces; empty if there's nothing to say yet. */
 function composeAnswer(summary: Summary, name: string, tellsExcused: boolean): AnswerPart[][] {
   const { runs, isComplete } = summary;
+  if (hasNoJudgedRun(summary)) {
+    return [[{ text: 'Inconclusive: every run ended before anything could be checked.', isFigure: false }]];
+  }
+
   const isMeasured = listAsked(summary).length > 0;
   const kind = computeSpread(runs, name)?.median.measured.kind ?? 'count';
   const plainHarm = describeHarm(summary, kind, null, tellsExcused);

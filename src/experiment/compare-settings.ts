@@ -42,7 +42,7 @@ export function describeSpreads(experiment: Experiment, ranked: readonly Measure
       ? [describeMedians(experiment, ranked, subject)]
       : describeContrasts(experiment, ranked, subject)),
     describeGroups(experiment, ranked),
-    ...describeCertainty(experiment, ranked),
+    ...describeCertainty(experiment, ranked, noun),
   ];
 }
 
@@ -189,7 +189,7 @@ function compareEnds(ranked: readonly Spread[]): Comparison | null {
   return high.figures.every(({ measured }) => measured.atLeast !== undefined) ? null : compareSpreads(low, high);
 }
 
-function describeCertainty(experiment: Experiment, ranked: readonly MeasuredSetting[]): Sentence[] {
+function describeCertainty(experiment: Experiment, ranked: readonly MeasuredSetting[], noun: string): Sentence[] {
   const contrasts = listContrasts(experiment, ranked);
   const namesOf = (wanted: Comparison, isMeant: (each: Contrast) => boolean): string[] =>
     contrasts.flatMap((each) =>
@@ -210,7 +210,7 @@ function describeCertainty(experiment: Experiment, ranked: readonly MeasuredSett
     alike.length === 0
       ? []
       : [
-          `${joinWithAnd(alike)} ${alike.length === 1 ? 'makes' : 'make'} no clear difference, because the seeds vary as much`,
+          `${joinWithAnd(alike)} ${alike.length === 1 ? 'makes' : 'make'} no clear difference to the ${noun}, because the seeds vary as much`,
         ],
   ];
 }

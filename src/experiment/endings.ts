@@ -2,7 +2,7 @@
 
 import { joinFirstFew, pluralize } from '../base/english.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
-import { describeOutsiders } from '../view/end-state-text.ts';
+import { describeOutsiders, isCatchingUp } from '../view/end-state-text.ts';
 import type { Outsider } from '../view/end-state.ts';
 import { describeRuns, type Sentence } from './describe-runs.ts';
 import { settingAt } from './experiment.ts';
@@ -52,9 +52,7 @@ export function areExpectationsMet({ experiment, runs }: Summary): boolean {
  */
 export function describeEndStates(summary: Summary, isAboutReply: boolean): Sentence[] {
   const listOutsiders = (end: RunOutcome['end']): Outsider[] =>
-    (end?.outsiders ?? []).filter(
-      ({ why }) => !isAboutReply || why === 'backoff' || why === 'synchronizing' || why === 'looking',
-    );
+    (end?.outsiders ?? []).filter((each) => !isAboutReply || isCatchingUp(each));
   const about = (
     isAffected: (end: NonNullable<RunOutcome['end']>) => boolean,
     say: (runs: RunOutcome[]) => string,
@@ -86,7 +84,7 @@ export function describeEndStates(summary: Summary, isAboutReply: boolean): Sent
 }
 
 function describeOutside(outsiders: readonly (readonly Outsider[])[]): string {
-  const [first, ...others] = new Set(outsiders.map((each) => describeOutsiders(each).join(' ')));
+  const [first, ...others] = new Set(outsiders.map((each) => describeOutsiders(each, 'ended').join(' ')));
   if (first !== undefined && others.length === 0) return first.replace(/\.$/, '');
   const names = [...new Set(outsiders.flat().map(({ name }) => name))];
   return `${names.length === 1 ? '' : 'some of '}${joinFirstFew(names)} kept running but ended outside the quorum`;

@@ -15,6 +15,7 @@ import { refuseUnread } from '../scenario/uses.ts';
 import { listCombinations, overrideVariables, readScenarioYaml, withValues } from '../scenario/variables.ts';
 import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
+import { hasChecks } from '../simulation/evidence.ts';
 import { measureReadings } from '../simulation/readings.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { refuseUnfinishableScript } from '../simulation/unfinishable-scripts.ts';
@@ -265,9 +266,7 @@ function parseSetting(
     overrides,
     presets,
     timing: timingOf(scenario.document),
-    hasChecks:
-      (scenario.document.expect ?? []).length > 0 ||
-      scenario.lines.some(({ verb, expect }) => verb === 'check' || expect !== undefined),
+    hasChecks: hasChecks(scenario),
     units: new Map([...units, ...readings.map(({ name, unit }) => [name, unit] as const)]),
     unmeasured: monitor.outcome.unmeasured,
     expectations,

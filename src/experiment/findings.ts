@@ -206,7 +206,10 @@ function describeUnfinished(
 
 function describeHeld(runs: readonly RunOutcome[]): Finding[] {
   const held = runs.filter(
-    (run) => run.crash === null && run.violated.length + run.reproduced.length + run.inconclusive.length === 0,
+    (run) =>
+      run.crash === null &&
+      run.isUnjudged !== true &&
+      run.violated.length + run.reproduced.length + run.inconclusive.length === 0,
   ).length;
   if (held === 0) return [];
   const share =

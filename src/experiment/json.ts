@@ -6,7 +6,7 @@ import { formatAnswer } from './answer.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import { listDistinctWarnings } from './findings.ts';
 import { hasPassed, listNotFinal, type RunOutcome } from './outcome.ts';
-import { computeSpread, findUnit, mainMeasurement, type Figure, type Summary } from './summary.ts';
+import { computeSpread, findUnit, hasNoJudgedRun, mainMeasurement, type Figure, type Summary } from './summary.ts';
 import { exportValue, listMeasurements } from './table.ts';
 
 const JSON_UNITS = { us: 'ms', 'per-second': 'per-second', count: 'count' } as const;
@@ -17,7 +17,7 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
   const columns = listMeasurements(summary).map((name) => ({ name, unit: findUnit(summary, name) }));
   return {
     experiment: experiment.name,
-    ok: isComplete && runs.every(hasPassed),
+    ok: isComplete && !hasNoJudgedRun(summary) && runs.every(hasPassed),
     complete: isComplete,
     answer: formatAnswer(summary, mainMeasurement(summary)),
     units: exportUnits(columns),

@@ -6,6 +6,7 @@
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { isDataLoss, leadingViolation } from '../properties/violation-order.ts';
+import { isJudged } from '../simulation/evidence.ts';
 import { makeLineObserver } from '../simulation/line-observer.ts';
 import { failsRun } from '../simulation/outcome.ts';
 import { runToEnd } from '../simulation/result.ts';
@@ -39,6 +40,8 @@ export interface RunOutcome extends RunKey {
   readonly reproduced: readonly string[];
   /** IDs of invariants whose check gave up. */
   readonly inconclusive: readonly string[];
+  /** Set if no expectation or invariant had anything to check. */
+  readonly isUnjudged?: true;
   /** The state that the run was left in; null if it didn't finish. */
   readonly end: EndState | null;
   /** The message of an error that ended the run; null if it finished. */
@@ -87,6 +90,7 @@ export function measureRun(setting: number, run: Run, { onEvent }: MeasureOption
     hasLostData: unexpected.some(({ violation }) => isDataLoss(violation)),
     reproduced: properties.flatMap(({ id, status }) => (status === 'violated' && !violated.includes(id) ? [id] : [])),
     inconclusive: properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : [])),
+    ...(!isJudged(result) && { isUnjudged: true }),
     crash: null,
     events,
     traceHash,

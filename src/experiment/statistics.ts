@@ -9,6 +9,8 @@ const ENOUGH_SEEDS = 10;
 const CLOSE_RATIO = 1.25;
 /** Chance alone gives a rank sum this many standard deviations from its mean about once in 80 times. */
 const DEVIATIONS_MIN = 2.5;
+/** Adding 2 ln 2 to the square of those deviations halves that chance, or more. */
+const SQUARED_DEVIATIONS_PER_HALVING = 1.39;
 const GROUP_RATIO = 5;
 /** Smaller gaps are ordinary jitter, whatever their ratio. */
 const GROUP_GAP_US = 20_000;
@@ -17,7 +19,7 @@ const GROUP_GAP_US = 20_000;
 export function compareSpreads(low: Spread, high: Spread): Comparison {
   const seeds = Math.min(low.figures.length, high.figures.length);
   const gap = high.lowest.value - low.highest.value;
-  const isClose = high.median.value <= CLOSE_RATIO * low.median.value;
+  const isClose = areClose(low, high);
   // A throughput is already an average over many requests.
   if (gap > 0 && !isClose && low.median.measured.kind === 'throughput') return 'different';
 
@@ -27,6 +29,20 @@ export function compareSpreads(low: Spread, high: Spread): Comparison {
     [low, high].every(({ lowest, highest }) => gap > highest.value - lowest.value);
   if ((seeds >= 3 && isFarApart) || hasHigherRanks(low.figures, high.figures)) return 'different';
   return seeds >= ENOUGH_SEEDS * (isClose ? 1 : 10) ? 'alike' : 'too-few-seeds';
+}
+
+export function areClose(low: Spread, high: Spread): boolean {
+  return high.median.value <= CLOSE_RATIO * low.median.value;
+}
+
+/** Whether two settings differ by more than chance would make the best of so many `comparisons` differ. */
+export function standsOut(low: Spread, high: Spread, comparisons: number): boolean {
+  const seeds = Math.min(low.figures.length, high.figures.length);
+  const isFarApart = seeds >= 3 && isWideGap(low.median, low.highest.value, high.lowest.value);
+
+  // Bonferroni's correction: each doubling of the comparisons halves the chance that one of them is allowed.
+  const doublings = 32 - Math.clz32(comparisons - 1);
+  return isFarApart || hasHigherRanks(low.figures, high.figures, doublings * SQUARED_DEVIATIONS_PER_HALVING);
 }
 
 /**
@@ -50,8 +66,8 @@ function isWideGap({ measured: { unit } }: Figure, below: number, above: number)
   return unit !== 'count' && above > GROUP_RATIO * below && (unit !== 'us' || above - below >= GROUP_GAP_US);
 }
 
-/** The Mann-Whitney U test, on sorted figures. */
-function hasHigherRanks(low: readonly Figure[], high: readonly Figure[]): boolean {
+/** The Mann-Whitney U test, on sorted figures. `margin` is added to the squared deviations that it demands. */
+function hasHigherRanks(low: readonly Figure[], high: readonly Figure[], margin = 0): boolean {
   let [below, notAbove, wins] = [0, 0, 0];
   for (const { value } of high) {
     while ((low[below]?.value ?? NaN) < value) below += 1;
@@ -60,6 +76,7 @@ function hasHigherRanks(low: readonly Figure[], high: readonly Figure[]): boolea
   }
 
   const pairs = low.length * high.length;
-  const excess = (wins - pairs / 2) / DEVIATIONS_MIN;
-  return excess > 0 && excess * excess >= (pairs * (low.length + high.length + 1)) / 12;
+  const excess = wins - pairs / 2;
+  const variance = (pairs * (low.length + high.length + 1)) / 12;
+  return excess > 0 && excess * excess >= (DEVIATIONS_MIN * DEVIATIONS_MIN + margin) * variance;
 }

@@ -6,6 +6,7 @@ import { STUCK_US } from '../measurements/outages.ts';
 import { describeBasis, formatMeasurement, hasAmount, type MeasurementUnit } from '../text/measurements.ts';
 import { countRuns, listCommandMeasurements, settingAt, type Experiment } from './experiment.ts';
 import { countLostWrites, findMeasurement, type RunOutcome } from './outcome.ts';
+import { areClose, standsOut } from './statistics.ts';
 
 export interface Summary {
   readonly experiment: Experiment;
@@ -48,6 +49,11 @@ export function summarize(experiment: Experiment, outcomes: readonly RunOutcome[
   // Sorting by number is safe: an experiment with several seeds takes them from a numeric range.
   for (const row of rows) row.sort((a, b) => Number(a.seed) - Number(b.seed));
   return { experiment, rows, runs: rows.flat(), isComplete: outcomes.length === countRuns(experiment) };
+}
+
+/** Whether there are runs, but none had anything to check. */
+export function hasNoJudgedRun({ runs }: Summary): boolean {
+  return runs.length > 0 && runs.every(({ isUnjudged }) => isUnjudged === true);
 }
 
 /** Returns null if none of the runs has this measurement. */
@@ -123,9 +129,9 @@ export function listAsked(summary: Summary): string[] {
 }
 
 /**
- * The measurement that answers the question: the first under `show`. Without `show`, it's lost writes, then one with an
- * expectation, and then the first that depends on the setting, with a timed wait or a real outage before any speed. If
- * nothing differs, a failover's outage is the answer, however short.
+ * The measurement that answers the question: the first under `show`. Without `show`, it's lost writes, then one that
+ * clearly differs, then one with an expectation, and then the first that depends on the setting, with a timed wait or a
+ * real outage before any speed. If nothing differs, a failover's outage is the answer, however short.
  */
 export function mainMeasurement(summary: Summary): string {
   const { experiment, runs } = summary;
@@ -151,7 +157,27 @@ export function mainMeasurement(summary: Summary): string {
   const hasFailover = downtimes.length === 0 && listMedians(summary, ELECTIONS).some(({ value }) => value > 0);
   const fallback =
     (hasFailover ? shown.find((name) => name.endsWith(' outage')) : undefined) ?? candidates[0] ?? ELECTIONS;
-  return lost?.name ?? shown.find(isExpected) ?? candidates.find((name) => dependsOnSetting(summary, name)) ?? fallback;
+  const preferred = shown.find(isExpected) ?? candidates.find((name) => dependsOnSetting(summary, name)) ?? fallback;
+
+  const others = [...candidates, ...unpooled.filter((name) => name !== ELECTIONS)];
+  return lost?.name ?? findClearDifference(summary, [...new Set([preferred, ...others])]) ?? preferred;
+}
+
+/** Returns the first measurement that clearly differs between settings. A large difference goes before a small one. */
+function findClearDifference({ rows }: Summary, names: readonly string[]): string | undefined {
+  const comparisons = (names.length * rows.length * (rows.length - 1)) / 2;
+  const differences = names.flatMap((name) => {
+    const spreads = rows
+      .flatMap((runs) => computeSpread(runs, name) ?? [])
+      .filter(({ median: { measured } }) => measured.kind === 'outage' || !isUnrepresentative(measured))
+      .sort((a, b) => compareFigures(a.median, b.median));
+
+    const [low, high] = [spreads[0], spreads.at(-1)];
+    if (low === undefined || high === undefined || low.median.value === high.median.value) return [];
+    return standsOut(low, high, comparisons) ? { name, isLarge: !areClose(low, high) } : [];
+  });
+
+  return (differences.find(({ isLarge }) => isLarge) ?? differences[0])?.name;
 }
 
 export function dependsOnSetting(summary: Summary, name: string): boolean {

@@ -85,6 +85,8 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
   validateFaultKinds(faults);
   const printer = makeWarningPrinter();
   let exposure = NO_EXPOSURE;
+  let runWithoutFaults: (() => Promise<TestAttempt>) | null = null;
+  let isAlwaysUnfired = true;
 
   for (const seed of listSeeds(seeds)) {
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
@@ -103,11 +105,17 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
 
     if (faults?.includes('crash-client') === true) warnIfNothingCanCrash(tried.stage);
     exposure = addExposure(exposure, tried.stage);
+    isAlwaysUnfired &&= tried.stage.testWarnings.hasUnfiredFault;
+    runWithoutFaults ??= () => run([]);
   }
 
   if (exposure.runs === 0) {
     throw new TypeError('forSeeds: got no seeds, so the test never ran. Pass a count such as 20, or a list of seeds.');
   }
+
+  // A drawn fault excuses the test's own in one seed, but a fault that fires in none needs a run without that excuse.
+  const undisturbed = isAlwaysUnfired ? await runWithoutFaults?.() : undefined;
+  if (undisturbed?.stage.violation?.property === 'scenario') throw await failureOf(undisturbed);
 
   const warning = unmetFaultsWarning(exposure, faults);
   if (warning !== null) printWarning({ ...warning, caller });

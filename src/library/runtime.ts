@@ -47,6 +47,7 @@ import { HeldRequests } from './held-requests.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 import { TestWarnings } from './test-warnings.ts';
 import { VirtualTimerQueue } from './timers.ts';
+import type { Claim } from './unchecked-claims.ts';
 
 interface PendingCall {
   readonly node: number;
@@ -228,6 +229,19 @@ export class ProgramRuntime {
 
   addInvariant(rule: UserInvariant): void {
     this.#rules.push(rule);
+    this.testWarnings.recordClaims();
+  }
+
+  /** Returns the test's `eventually` conditions that haven't held yet. */
+  listOpenConditions(): Claim[] {
+    return this.#rules
+      .filter(({ by }) => by !== null && this.violation === null)
+      .map(({ name, holds }) => ({
+        id: `eventually ${name}`,
+        problem: `hasn't seen "${name}" become true`,
+        advice: 'If the test ends here, advance it until that holds, or use forSeeds.',
+        isMet: holds,
+      }));
   }
 
   /** Plays on after a test's last statement, until its `eventually` conditions and its scenario's checks are decided. */
@@ -499,6 +513,7 @@ export class ProgramRuntime {
   /** Fails the test, unless it has failed already. */
   fail(property: string, sentence: string, cause?: unknown): void {
     this.violation ??= { property, sentence, event: this.ensemble.world.events, at: this.now / 1000, cause };
+    this.testWarnings.recordClaims();
   }
 
   #release(): void {

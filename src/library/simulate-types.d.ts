@@ -131,7 +131,7 @@ export interface Simulation<Name extends string = string> {
 
   /** Adds an invariant that must always hold. It is checked after events and whenever your programs have run. */
   always(name: string, holds: () => boolean): void;
-  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. If the test ends first, `forSeeds` plays on. */
+  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. If the test ends first, `forSeeds` plays on, and `simulate` fails the process. */
   eventually(name: string, holds: () => boolean, withinMs: number): void;
   /** Rejects with the first Violation of any invariant, built-in or your own. `run`, `until`, and `advance` do this automatically. */
   check(): Promise<void>;

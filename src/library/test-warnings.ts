@@ -7,6 +7,7 @@
 import type { Action } from '../actions/action.ts';
 import { isControlVerb } from '../actions/catalog.ts';
 import type { EventRecord } from '../kernel/world.ts';
+import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { scriptStateOf } from '../simulation/driver.ts';
 import { violatedText, violationsInEventOrder } from '../simulation/failure-text.ts';
 import { failsRun, type ExpectationResult } from '../simulation/outcome.ts';
@@ -14,13 +15,14 @@ import { buildRunResult } from '../simulation/result.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { hasEnded, hasPendingWork } from '../simulation/simulation.ts';
+import type { ArmedRule } from '../simulation/warnings/armed-faults.ts';
 import { listWarnings } from '../simulation/warnings/list-warnings.ts';
-import { describeUnfiredRule } from '../simulation/warnings/unfired-faults.ts';
+import { describeUnfiredRule, listUnfiredFaults } from '../simulation/warnings/unfired-faults.ts';
 import { NO_PLACE, type RunWarning, type WarningKind } from '../simulation/warnings/warning.ts';
 import { groupFailures, timesClause, type LineFailure } from '../text/failures.ts';
 import type { ViolationRecord } from './errors.ts';
 import { findCaller } from './stack-frames.ts';
-import { recordProgress, type WatchedScenario } from './unfinished-scenarios.ts';
+import { recordOpenClaims, type Claim, type WatchedTest } from './unchecked-claims.ts';
 import { makeSingleRunPrinter, type TestWarning, type WarningPrinter } from './warning-printer.ts';
 
 interface RunningTest {
@@ -28,6 +30,7 @@ interface RunningTest {
   readonly simulation: ScenarioSimulation;
   readonly violation: ViolationRecord | null;
   readonly fail: (property: string, sentence: string) => void;
+  readonly listOpenConditions: () => Claim[];
 }
 
 type DiskAction = Extract<Action, { readonly type: 'disk' }>;
@@ -50,7 +53,8 @@ export class TestWarnings {
   readonly #test: RunningTest;
   readonly #source: string;
   readonly #own: TestWarning[] = [];
-  readonly #optional: Action[] = [];
+  /** As JSON, because adding a client replays the run with copies of its actions. */
+  readonly #optional: string[] = [];
   /** The scenario's failures that didn't fail the test; null until it has ended. */
   #verdict: readonly TestWarning[] | null;
   /** How many of the script's results came before any drawn fault, and have been judged. */
@@ -61,7 +65,9 @@ export class TestWarnings {
   #firstDisturbedLine = Infinity;
   /** How far the scenario had come at the last printing, which most waits don't change. */
   #printedProgress = '';
-  #watched: WatchedScenario | null = null;
+  #watched: WatchedTest | null = null;
+  /** In a fork, the IDs of the claims that were open when it began. Its own are excused, since tests drop forks. */
+  readonly #inherited: readonly string[] | null = null;
 
   constructor(test: RunningTest, forked?: TestWarnings) {
     const { source, lines, clicks, document } = test.run.scenario;
@@ -79,6 +85,7 @@ export class TestWarnings {
     this.#firstDisturbedLine = forked.#firstDisturbedLine;
     this.#judgedLines = forked.#judgedLines;
     this.#watched = forked.#watched;
+    this.#inherited = forked.#listRunClaims().map(({ id }) => id);
   }
 
   /** Whether the scenario has checks ahead that could still fail the test. */
@@ -86,12 +93,36 @@ export class TestWarnings {
     return this.#verdict === null && this.drawn.length === 0;
   }
 
+  get hasUnfiredFault(): boolean {
+    return this.#test.run.monitor.outcome.account.unfired.some((rule) => !this.#isExcused(rule));
+  }
+
   /** Call this if nobody will call `endTest`. */
   watchForEarlyEnd(): void {
-    if (this.#verdict !== null) return;
+    this.#watched = { caller: findCaller(), checkedInForks: new Set(), hasThrown: false };
+    this.recordClaims();
+  }
 
-    this.#watched = { caller: findCaller() };
-    recordProgress(this.#watched, this.#findUnchecked());
+  /** Call this whenever the test has made a claim, or may have checked one. */
+  recordClaims(): void {
+    const watched = this.#watched;
+    if (watched === null) return;
+
+    const claims = this.#listRunClaims();
+    if (this.#inherited === null) return recordOpenClaims(watched, [...claims, ...this.#test.listOpenConditions()]);
+
+    for (const id of this.#inherited) if (!claims.some((claim) => claim.id === id)) watched.checkedInForks.add(id);
+  }
+
+  /** Call this when the simulation throws. Its test has been told, and can't be expected to go on. */
+  excuseClaims(): void {
+    if (this.#watched === null) return;
+
+    for (const id of this.#inherited ?? []) this.#watched.checkedInForks.add(id);
+    if (this.#inherited !== null) return;
+
+    this.#watched.hasThrown = true;
+    recordOpenClaims(this.#watched, []);
   }
 
   /** Adds a warning about the test's own code, and prints it. */
@@ -147,7 +178,7 @@ export class TestWarnings {
 
   /** Prints what the scenario has got wrong so far. */
   printNew(): void {
-    if (this.#watched !== null) recordProgress(this.#watched, this.#findUnchecked());
+    this.recordClaims();
 
     const { decided, account } = this.#test.simulation.monitor.outcome;
     const progress = `${decided.length} ${account.warnings.length} ${this.#verdict?.length}`;
@@ -171,7 +202,7 @@ export class TestWarnings {
 
   /** Call this for the actions of a test's fault that says `optional`. */
   excuse(actions: readonly Action[]): void {
-    this.#optional.push(...actions);
+    this.#optional.push(...actions.map((action) => JSON.stringify(action)));
   }
 
   list(): RunWarning[] {
@@ -182,18 +213,48 @@ export class TestWarnings {
     for (const warning of warnings) this.printer?.(warning, { source: this.#source, seed: this.#test.run.seed });
   }
 
-  /** Names the first check that the scenario hasn't reached; null if there's none, or if the test has failed anyway. */
-  #findUnchecked(): string | null {
+  /** Returns the open claims that a fork carries on. */
+  #listRunClaims(): Claim[] {
     const { run, violation } = this.#test;
-    if (this.#verdict !== null || violation !== null) return null;
+    if (violation !== null) {
+      return [
+        { id: 'violation', problem: `never threw its violation (${violation.sentence})`, advice: 'Await sim.check().' },
+      ];
+    }
 
-    const { lines, document } = run.scenario;
-    const remaining = lines.slice(Math.max(0, scriptStateOf(run.ensemble.world).line));
-    const check = remaining.find(({ verb, expect }) => verb === 'check' || verb === 'until' || expect !== undefined);
-    if (check !== undefined) return `"${check.text}"`;
+    const { account, excusesLapses } = run.monitor.outcome;
+    const unfired = account.unfired.filter((rule) => !this.#isExcused(rule) && (rule.line === null || !excusesLapses));
+    const faults = listUnfiredFaults(run.scenario, { unfired }, run.ensemble.world).map(({ name, reason }) => ({
+      id: name,
+      problem: `hasn't fired "${name}", because ${reason}`,
+      advice: `If that's intended, add "optional: true".`,
+    }));
+    return [...this.#listScenarioClaims(), ...faults];
+  }
 
-    const key = (['expect', 'eventually'] as const).find((each) => (document[each] ?? []).length > 0);
-    return key === undefined ? null : `its scenario's "${key}"`;
+  /** Returns the first check that the scenario hasn't reached, if there is one. */
+  #listScenarioClaims(): Claim[] {
+    if (this.#verdict !== null) return [];
+
+    const { scenario, ensemble } = this.#test.run;
+    const remaining = scenario.lines.slice(Math.max(0, scriptStateOf(ensemble.world).line));
+    const isCheck = ({ verb, expect }: ScriptLine): boolean => verb === 'check' || expect !== undefined;
+    const line = remaining.find((each) => isCheck(each) || each.verb === 'until');
+    const key = (['expect', 'eventually'] as const).find((each) => (scenario.document[each] ?? []).length > 0);
+    if (line === undefined && key === undefined) return [];
+
+    return [
+      {
+        id: 'scenario',
+        problem: `hasn't checked ${line === undefined ? `its scenario's "${key}"` : `"${line.text}"`}`,
+        advice: "If the test ends here, advance it past the scenario's end, or use runExperiment.",
+        isWait: key === undefined && !remaining.some(isCheck),
+      },
+    ];
+  }
+
+  #isExcused({ action }: ArmedRule): boolean {
+    return this.drawn.includes(action) || this.#optional.includes(JSON.stringify(action));
   }
 
   #judge(): TestWarning[] {
@@ -248,9 +309,7 @@ export class TestWarnings {
 
   #listRunWarnings(isOver: boolean): RunWarning[] {
     const { run, simulation } = this.#test;
-    const excusedRules = simulation.monitor.outcome.account.unfired.filter(
-      ({ action }) => this.drawn.includes(action) || this.#optional.includes(action),
-    );
+    const excusedRules = simulation.monitor.outcome.account.unfired.filter((rule) => this.#isExcused(rule));
     const excusedTexts = excusedRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
 
     const isExcused = (warning: RunWarning): boolean =>

@@ -40,7 +40,11 @@ import { makeVirtualNetwork } from './virtual-network.ts';
 /** Simulation that currently provides this process's timers and sockets; null if there is none. */
 let activeSimulation: AppSimulation | null = null;
 
-export const takeOver: typeof promised = (options = {}) => open(readOptions(options, TAKE_OVER_KEYS));
+export const takeOver: typeof promised = (options = {}) => {
+  const sim = open(readOptions(options, TAKE_OVER_KEYS));
+  sim.stage.testWarnings.watchForEarlyEnd();
+  return sim;
+};
 
 export const forSeeds: typeof promisedSeeds = (seeds, given, test) => {
   const { faults, ...options } = readOptions(given, [...TAKE_OVER_KEYS, 'faults']);

@@ -119,9 +119,9 @@ function checkStaysDown({ scenario, ensemble }: Run, down: readonly string[]): v
     line.verb === 'start' ? actionsForLine(ensemble, line, [], 0) : [],
   );
   const startsOne = started.some((action) => 'node' in action && downNodes.includes(action.node));
-  if (scenario.document.start === 'none' && !startsOne) return;
+  if (!startsOne) return;
 
-  const message = `the problem's own run would start ${joinWithAnd(down)}. Write \`start: none\`, and start only the others in the script`;
+  const message = `the problem's own run would start ${joinWithAnd(down)}. Start only the others in the script`;
   throw refuse(scenario, ['problem', 'down'], message);
 }
 

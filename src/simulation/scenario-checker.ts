@@ -85,7 +85,7 @@ export function makeScenarioChecker(
     },
     copy: () => {
       const copied = { outcome: copyExpectationState(outcome), measurements: copyMeasurementState(measurements) };
-      const rules = listApplicationRules(scenario, copied);
+      const rules = listApplicationRules(scenario, copied, end.at);
       return makeScenarioChecker(scenario, { ...copied, checker: copyChecker(checker, rules) }, end);
     },
     resume: (played) => {

@@ -24,8 +24,13 @@ const PAST_REASONS: Readonly<Record<keyof typeof REASONS, readonly [string, stri
   looking: ['it hadn’t found the leader', 'they hadn’t found the leader'],
 };
 
-/** `past` is for a run that has moved on. */
-type Tense = 'present' | 'past';
+/** `past` is for a run that has moved on, and `ended` for one that's over. */
+type Tense = 'present' | 'past' | 'ended';
+
+/** Whether no lasting fault is known to keep the server out, so that it may only need more time. */
+export function isCatchingUp({ why }: Pick<Outsider, 'why'>): boolean {
+  return why === 'backoff' || why === 'synchronizing' || why === 'looking';
+}
 
 /** One sentence for each thing that's wrong, the worst first. Empty if nothing is. */
 export function describeEndState({ leader, isQuorumPossible: isPossible, outsiders, brokenRules }: EndState): string[] {
@@ -49,6 +54,9 @@ export function describeOutsiders(outsiders: readonly Outsider[], tense: Tense =
   return [...new Set(outsiders.map(({ why }) => why))].map((why) => {
     const names = outsiders.flatMap((each) => (each.why === why ? each.name : []));
     const form = names.length === 1 ? 0 : 1;
+    if (tense === 'ended' && isCatchingUp({ why })) {
+      return `${joinWithAnd(names)} hadn’t rejoined when the run ended, because ${PAST_REASONS[why][form]}.`;
+    }
     return `${joinWithAnd(names)} ${verbs[form]} still outside the quorum, because ${reasons[why][form]}.`;
   });
 }

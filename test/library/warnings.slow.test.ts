@@ -101,7 +101,7 @@ test('a check after a drawn fault only warns, and each warning is printed once, 
   expect(printed).toHaveLength(5);
 });
 
-test('only the end of a forSeeds test fails for a fault of its own that never fired', async () => {
+test("only a test's end fails for a fault of its own that never fired", async () => {
   const body = async (sim: Simulation): Promise<void> => {
     let isDone = false;
     sim.eventually('at last', () => isDone, 30_000);
@@ -111,7 +111,10 @@ test('only the end of a forSeeds test fails for a fault of its own that never fi
     isDone = true;
   };
 
-  await body(simulate());
+  const plain = simulate();
+  await body(plain);
+  // Otherwise it would fail this process.
+  await expect(plain.until(() => false, 0)).rejects.toThrow('timed out');
   expect(printed).toEqual([]);
 
   await expect(forSeeds(2, { faults: [] }, body)).rejects.toThrow('never fired');

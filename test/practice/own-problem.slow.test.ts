@@ -122,7 +122,6 @@ test.for([
   [requests('reads', ...SETUP, 'bob: get /a').replace('bob,', '{ name: bob, servers: s1 },'), `can't have "servers"`],
   [`problem: winners\n${FIVE_LOGS}    - { name: s6, preset: 3.4.14 }`, `server's "preset"`],
   [`problem: winners\n${IMPOSSIBLE_LOGS}`, "can't leave these logs"],
-  [`problem: { kind: winners, down: s2 }\n${FIVE_LOGS}script: [until: all serving]`, 'would start s2'],
   [`problem: { kind: winners, down: s2 }\n${FIVE_LOGS}start: none\nscript: [start: all]`, 'would start s2'],
   [requests('reads', 'alice: create /a 0', 'alice: set -v 3 /a 1'), 'without other options'],
   [requests('reads', '{ alice: create /a 0, async: true }'), `can't have "async"`],

@@ -5,7 +5,7 @@ const exitCodes = (failure: string): string => `
 Exit codes:
   0    success
   1    ${failure}
-  2    invalid input
+  2    invalid input, or nothing could be checked
   3    internal error (a bug in Zablab)
   130  interrupted with Ctrl-C
 `;

@@ -30,7 +30,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))
     .option(
       '--strategy <name>',
-      'how to generate runs: thorough, varied, lasting, syncs, walks, full, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages (default: thorough)',
+      'how to generate runs: thorough, varied, lasting, syncs, walks, full, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages; some skip I-WORK, I-TIME, and I-STUCK (default: thorough)',
     )
     .optionsGroup('How long to search:')
     .addOption(sharedOption('--runs', 'with the seeds from 1 to n'))
@@ -38,7 +38,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--seeds', 'default: as many as fit in the budget'))
     .addOption(sharedOption('--budget', 'not counting minimization; default: 60s, or none if you choose the seeds'))
     .option('--keep-going', 'after each counterexample, disable that bug and keep searching')
-    .option('--no-shrink', "don't minimize counterexamples")
+    .option('--no-shrink', "don't minimize counterexamples, or search for harm unless the verdict needs it")
     .option('--resume', 'resume the hunt saved in the --out directory')
     .optionsGroup('Several cores or machines:')
     .addOption(sharedOption('--jobs'))

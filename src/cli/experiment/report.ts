@@ -9,7 +9,7 @@ import { buildResultsJson } from '../../experiment/json.ts';
 import { tabulateLines } from '../../experiment/line-table.ts';
 import { hasPassed } from '../../experiment/outcome.ts';
 import { describeRealism } from '../../experiment/realism.ts';
-import { mainMeasurement, pickExampleRun, type Summary } from '../../experiment/summary.ts';
+import { hasNoJudgedRun, mainMeasurement, pickExampleRun, type Summary } from '../../experiment/summary.ts';
 import { describeSize, tabulateAsked } from '../../experiment/table.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -123,8 +123,10 @@ export function printExperiment(
   return exitCodeForExperiment(summary);
 }
 
-function exitCodeForExperiment({ isComplete, runs }: Summary): ExitCode {
+function exitCodeForExperiment(summary: Summary): ExitCode {
+  const { isComplete, runs } = summary;
   if (!isComplete) return EXIT_CODE.interrupted;
+  if (hasNoJudgedRun(summary)) return EXIT_CODE.unjudged;
   if (runs.some(({ crash }) => crash !== null)) return EXIT_CODE.bug;
   return runs.every(hasPassed) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }

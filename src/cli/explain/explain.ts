@@ -29,6 +29,7 @@ import { staysSealed, findFunctionTracer } from '../../mutations/mutation.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import { runToEnd, type RunResult } from '../../simulation/result.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import {
@@ -86,10 +87,11 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
     result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);
   if (line === 'interrupted') return EXIT_CODE.interrupted;
 
-  const unfired = result?.expectations.find(({ isUnfired }) => isUnfired === true);
+  const failed = result?.expectations.find(failsRun);
   const hasOtherSubject = line !== null || violation !== null || against !== undefined || run.mutations.length > 0;
-  if (unfired !== undefined && !hasOtherSubject) {
-    throw new InputError(unfired.place, `there are no steps to explain, because "${unfired.text}" ${unfired.found}`);
+  if (failed !== undefined && !hasOtherSubject) {
+    const how = failed.isUnfired === true ? failed.found : `failed without a history to show (${failed.found})`;
+    throw new InputError(failed.place, `there are no steps to explain, because "${failed.text}" ${how}`);
   }
 
   // Without a bug, or with --against, the input may still be refused, and a refusal prints nothing on stdout.

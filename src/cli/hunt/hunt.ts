@@ -5,6 +5,7 @@
  * switched off, so that the hunt can find the next one.
  */
 
+import { pluralize } from '../../base/english.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
@@ -20,7 +21,7 @@ import type { HuntJson } from './json.ts';
 import { mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
 import { parseHuntOptions, requestedSeeds, type HuntFlags, type HuntOptions } from './options.ts';
-import { isFromThisBuild, runningBuildId } from './other-builds.ts';
+import { firstBuildOf, isFromThisBuild, runningBuildId } from './other-builds.ts';
 import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolder } from './output-directory.ts';
 import { bestChangedRun, findChangedRun, replayCounterexamples, type ChangedRunJson } from './replays.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
@@ -28,6 +29,7 @@ import type { HuntRequest } from './request.ts';
 import { canResume, hasUnknownStrategy, resumeHunt } from './resume.ts';
 import { sweepCommand } from './sweep.ts';
 import { readHuntTarget } from './target.ts';
+import { hasFailures } from './verdict.ts';
 
 export async function huntCommand(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<ExitCode> {
   if (flags.merge !== undefined && named !== undefined) {
@@ -85,15 +87,11 @@ function inheritStrategy(options: HuntOptions, flags: HuntFlags, earlier: HuntJs
 }
 
 function shouldResume(options: HuntOptions, flags: HuntFlags, earlier: HuntJson): boolean {
-  // Resuming would skip the seeds that ran before an edit.
+  // Resuming would replace the results from before an edit.
   if (!earlier.chunks.every(isFromThisBuild)) return false;
 
   const hunt = makeHunt(inheritStrategy(options, flags, earlier));
   return canResume(earlier, buildHuntJson(hunt, earlier.canary, options.seeds, false));
-}
-
-function hasFailures({ found, aborted }: HuntJson): boolean {
-  return found.length + aborted.length > 0;
 }
 
 /**
@@ -138,6 +136,7 @@ async function runWholeHunt(
 
   const openedAt = performance.now();
   const earlierMs = folder?.earlier?.wallMsTotal ?? 0;
+  const firstBuild = folder?.earlier ? firstBuildOf(folder.earlier) : undefined;
   const runner = await openHuntRunner(options, terminal);
   const save = (json: HuntJson): InputError | null => {
     const unwritten = writeHunt(folder, json);
@@ -154,11 +153,19 @@ async function runWholeHunt(
     const jsonOf = (isOver: boolean): HuntJson => ({
       ...buildHuntJson(hunt, canary, options.seeds, isOver),
       ...(hunt.found.length === 0 && changed),
+      ...(firstBuild !== runningBuildId() && { firstBuild }),
       wallMsTotal: Math.round(earlierMs + performance.now() - openedAt),
     });
 
     if (folder !== null && folder.earlier !== null) {
       resumeHunt(hunt, jsonOf(false), folder.earlier);
+      const repeated = folder.earlier.runs - hunt.totals.runs;
+      if (repeated > 0) {
+        terminal.err(
+          `Another build made ${pluralize(repeated, 'saved run')}, so this one starts over with their seeds.\n`,
+        );
+      }
+
       if (hasUnknownStrategy(folder.earlier)) {
         terminal.err(
           `This version doesn't have the saved hunt's strategy, so new seeds use ${options.settings.strategy}.\n`,
@@ -167,8 +174,9 @@ async function runWholeHunt(
     }
 
     const startMs = Date.now();
+    const savedRuns = folder?.earlier ? hunt.totals.runs : null;
     let isInterrupted = await runChunks(work, terminal);
-    if (!isInterrupted && hunt.totals.runs === folder?.earlier?.runs) announceNothingNew(hunt, terminal);
+    if (!isInterrupted && hunt.totals.runs === savedRuns) announceNothingNew(hunt, terminal);
     const orders = planRefinements(work, startMs);
     if (options.announces && orders.length > 0 && !isInterrupted) {
       terminal.err(`${describeRefinements(orders)}. Ctrl-C skips this and keeps the results.\n\n`);

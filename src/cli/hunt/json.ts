@@ -68,6 +68,8 @@ const found = z.strictObject({
   violatedThere: z.boolean().optional(),
   /** Set if the hunt stopped before lower seeds had finished. A resumed hunt may replace it with one of theirs. */
   isAheadOfTurn: z.boolean().optional(),
+  /** Set for a departure from Zab, if the hunt went on from its seed with every other check. */
+  isSearchedPast: z.boolean().optional(),
   build,
 });
 
@@ -212,6 +214,8 @@ export const huntJson = z.strictObject({
     .array(z.strictObject({ kind: z.enum(['crash', 'hang']), message: z.string(), seeds: z.array(count).readonly() }))
     .default([]),
   chunks: z.array(chunk),
+  /** The build that began the hunt, if another one has resumed it. */
+  firstBuild: build,
   /** Hashes of the scenario files as the hunt wrote them, to tell which have been edited. Only in hunt.json. */
   fileHashes: z.array(count).optional(),
   /** Hashes of the abstract states, needed to merge reports. Only hunt.json has them. */

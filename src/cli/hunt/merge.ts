@@ -5,7 +5,7 @@ import { makeTable, type Table } from '../../base/table.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { sumEffectCounts } from '../../search/effect/effect.ts';
 import { mergeAbortedRunGroups } from '../../search/hunt/aborted-runs.ts';
-import { bugKey, withDuplicateSeeds } from '../../search/hunt/hunt-state.ts';
+import { bugKey, isPassedDeparture, withDuplicateSeeds } from '../../search/hunt/hunt-state.ts';
 import { DEFAULT_STRATEGY, findStrategy } from '../../search/strategies/strategy.ts';
 import type { ExitCode } from '../io/exit-code.ts';
 import { flagName } from '../io/run-options.ts';
@@ -110,6 +110,7 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const sum = (what: 'runs' | 'events' | 'wallMs' | 'undecided'): number =>
     chunks.reduce((total, chunk) => total + chunk[what], 0);
   const seeds = combinedSeedRange(hunts);
+  const hasEndedEarly = found.values().some((each) => !isPassedDeparture(each));
   const besidesSearchMs = hunts.reduce(
     (total, { wallMs, wallMsTotal }) => total + Math.max(0, wallMsTotal - wallMs),
     0,
@@ -137,7 +138,7 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     canary: hunts.find(({ canary }) => !canary.found)?.canary ?? head.canary,
     complete:
       hunts.every(({ complete }) => complete) &&
-      (seeds === null || found.size > 0 || sum('runs') === seeds.last - seeds.first + 1),
+      (seeds === null || hasEndedEarly || sum('runs') === seeds.last - seeds.first + 1),
     notRun: hunts.flatMap(({ notRun }) => notRun),
     aborted: mergeAbortedRunGroups(hunts.flatMap(({ aborted }) => aborted)),
     chunks,

@@ -13,9 +13,10 @@ import { violationLabels } from '../../explain/steps/headlines.ts';
 import { describeViolation } from '../../properties/catalog.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { needsHarmSearch } from '../../search/hunt/harm-level.ts';
-import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
+import { isKnownBug, isPassedDeparture, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { withRefinementFailure, type RefinementProgress } from '../../search/hunt/refine.ts';
+import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import { findSettingCause } from '../../search/hunt/setting-cause.ts';
 import { countedStepsText, readAllKeys } from '../../search/shrink/document.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
@@ -36,14 +37,18 @@ import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
 
 /**
  * Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change
- * which bugs it needs.
+ * which bugs it needs. A departure's verdict depends on its search for harm, so `--no-shrink` doesn't skip that.
  */
 export function planRefinements({ hunt, options }: HuntContext, startMs: number): RefineOrder[] {
   const { settings } = hunt.order;
   const deadlineMs = options.isBudgetExplicit ? startMs + options.budgetMs : Infinity;
+  const isMinimized = ({ mutations }: HuntCounterexample): boolean =>
+    options.shrinks && (!options.listsOnly || mutations.length !== 1);
+  const awaitsVerdict = (found: HuntCounterexample): boolean => isPassedDeparture(found) && !showedNoHarm(found);
+
   return hunt.found
-    .filter(({ shrunk }) => options.shrinks && !shrunk)
-    .map((found) => ({ found, settings, deadlineMs, minimizes: !options.listsOnly || found.mutations.length !== 1 }))
+    .filter((found) => (options.shrinks && !found.shrunk) || awaitsVerdict(found))
+    .map((found) => ({ found, settings, deadlineMs, minimizes: isMinimized(found) }))
     .filter(({ found, minimizes }) => minimizes || needsHarmSearch(found, settings));
 }
 

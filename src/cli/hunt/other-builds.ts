@@ -17,6 +17,16 @@ export function isFromThisBuild({ build }: Pick<SeedChunkJson, 'build'>): boolea
   return build === runningBuildId();
 }
 
+/** Returns the build that began a hunt; undefined if no seed has finished. */
+export function firstBuildOf({ firstBuild, chunks }: HuntJson): string | undefined {
+  return firstBuild ?? chunks[0]?.build;
+}
+
+/** Includes the build that began the hunt, even if its seeds have run again. */
+export function listBuilds({ firstBuild, chunks }: HuntJson): Pick<SeedChunkJson, 'build'>[] {
+  return firstBuild === undefined ? chunks : [{ build: firstBuild }, ...chunks];
+}
+
 export function thisBuildFirst<T extends Pick<SeedChunkJson, 'build'>>(results: readonly T[]): T[] {
   return results.toSorted((a, b) => Number(isFromThisBuild(b)) - Number(isFromThisBuild(a)));
 }

@@ -45,6 +45,7 @@ import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
 import { confirmLines, nextSeedLines, testedLines, missAdviceLines } from './scope.ts';
 import { untestedChangeLines, withUntestedBugs } from './untested.ts';
+import { describeMissingEvidence, hasFailures, hasServed } from './verdict.ts';
 
 /**
  * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed.
@@ -149,6 +150,7 @@ function talliesJsonOf(totals: Record<keyof HuntTalliesJson, ReadonlyMap<string,
 /** Prints the counterexamples. If the hunt may have missed some, it says why on stderr. */
 export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Terminal): ExitCode {
   const doubts = reliabilityWarnings(json);
+  const missingEvidence = describeMissingEvidence(json, flags);
   const { states: _, ...shown } = withUntestedBugs(withCoverageSummary(json));
   const notice = singleSeedNotice(flags);
   if (notice !== null) (flags.json === true ? terminal.err : terminal.out)(`${notice}\n`);
@@ -163,11 +165,13 @@ export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Termina
   if (flags.junit !== undefined) {
     writeOutput(
       { flag: '--junit', path: flags.junit, format: OUTPUT_FORMATS.junit },
-      formatJUnitXml(junitResults(json, doubts)),
+      formatJUnitXml(junitResults(json, missingEvidence === null || doubts.length > 0 ? doubts : [missingEvidence])),
       terminal,
     );
   }
-  return json.found.length + json.aborted.length + doubts.length > 0 ? EXIT_CODE.failed : EXIT_CODE.ok;
+
+  if (missingEvidence !== null) return EXIT_CODE.unjudged;
+  return hasFailures(json) || doubts.length > 0 ? EXIT_CODE.failed : EXIT_CODE.ok;
 }
 
 /** A bare number in `--seeds` is one seed, but it's easily meant as a count. */
@@ -216,7 +220,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     repro: '',
   };
 
-  if (found.length + aborted.length + doubts.length === 0) {
+  if (!hasFailures(json) && doubts.length === 0) {
     const skippedCases = (subject: string, skipped: string | null): JUnitTestCase[] =>
       skipped === null ? [] : [{ ...whole, name: `${name}: ${subject}`, seconds: 0, skipped }];
     return [
@@ -264,18 +268,10 @@ function statisticsLines(json: HuntJson): string[] {
   ];
 }
 
-function hasServed({ runs, properties, exercised }: HuntJson): boolean {
-  return runs > 0 && (properties.length > 0 || exercised['I-LEAD'] !== undefined || exercised['I-CODE'] !== undefined);
-}
-
 /** Sums up a hunt without counterexamples. That is good news only if the runs put the invariants to the test. */
-function emptyResultText(json: HuntJson, { colors }: Terminal): string {
-  if (json.runs === 0) return colors.yellow('Inconclusive: no run finished.');
-  if (!hasServed(json)) {
-    return colors.yellow(
-      'Inconclusive: the ensemble never served clients in any run. Check that its servers can start and form a quorum.',
-    );
-  }
+function emptyResultText(json: HuntJson, request: HuntRequest, { colors }: Terminal): string {
+  const missingEvidence = describeMissingEvidence(json, request);
+  if (missingEvidence !== null) return colors.yellow(missingEvidence);
 
   const missingCredit = describeMissingCredit(json);
   if (missingCredit !== null) return colors.yellow(missingCredit);
@@ -317,7 +313,7 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
     ...aborted.flatMap((each) => abortedLines(each, strategyFlags(json), terminal)),
     ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
-    ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
+    ...(found.length + aborted.length === 0 ? [emptyResultText(json, request, terminal)] : []),
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),
     ...(otherBuilds === null ? [] : [terminal.colors.yellow(wrapText(otherBuilds, terminal.columns, ''))]),
     ...(found.length === 0 ? effectLines(json, terminal) : []),

@@ -9,7 +9,7 @@ import { withSimpleTiming } from '../../scenario/timing.ts';
 import { isSameValue, readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
 import { fixedEnsembleOf, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
 import type { HuntJson } from './json.ts';
-import { isFromThisBuild } from './other-builds.ts';
+import { isFromThisBuild, listBuilds } from './other-builds.ts';
 import { scriptKey } from './script-key.ts';
 
 export interface RewrittenScenario {
@@ -29,7 +29,7 @@ export function findSavedBase(
   set: readonly string[],
 ): HuntBaseScenario | null {
   const { preset, mutations, script, given } = saved;
-  if (saved.chunks.every(isFromThisBuild)) return null;
+  if (listBuilds(saved).every(isFromThisBuild)) return null;
 
   const versions = earlier === null ? [current] : [current, earlier];
   if (current.script !== undefined) {
@@ -61,7 +61,7 @@ export function withSavedTiming(text: string, saved: HuntJson | null): string {
 
 /** Returns the scenario's text as it was meant when the saved hunt began. */
 export function withSavedMeanings(text: string, saved: HuntJson | null): string {
-  const isEarlier = saved?.chunks.some(({ build }) => predates(build, MEANINGS_SINCE)) === true;
+  const isEarlier = saved !== null && listBuilds(saved).some(({ build }) => predates(build, MEANINGS_SINCE));
   return isEarlier ? convertMeanings(text) : text;
 }
 

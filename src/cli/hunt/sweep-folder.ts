@@ -6,7 +6,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, interruptedTestCase, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
+import { countCheckedRuns, describeUntried, failsSweep, verdictText } from '../../search/sweep/summary.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { listMistakes } from '../io/mistakes.ts';
 import { OUTPUT_FORMATS } from '../io/output-formats.ts';
@@ -28,7 +28,7 @@ interface UnsweptFile {
 
 interface FolderSweep {
   readonly swept: (SweptScenario & { readonly file: string })[];
-  /** The files that are invalid, or that fail without any added fault. */
+  /** The files that are invalid, fail without any added fault, or have no run to check. */
   readonly unread: UnsweptFile[];
   readonly skipped: UnsweptFile[];
 }
@@ -55,6 +55,11 @@ export async function sweepFolder(
       }
 
       const one = await sweepFile(file);
+      if (countCheckedRuns(one.json) === 0 && !isBroken(one) && !one.isInterrupted) {
+        unread.push({ file, message: verdictText(one.json) });
+        continue;
+      }
+
       saveFindings(one.json, terminal);
       swept.push({ file, ...one });
       if (one.isInterrupted) break;
@@ -106,7 +111,10 @@ function exitCodeFor({ swept, unread }: FolderSweep): ExitCode {
 
 function summarize({ swept, unread }: FolderSweep): string {
   const hasStopped = swept.some(({ json, isInterrupted }) => isInterrupted || json.budgetToFinish !== undefined);
-  const broken = `The sweep broke ${swept.filter(isBroken).length} of ${pluralize(swept.length, 'scenario')}`;
+  const broken =
+    swept.length === 0
+      ? 'Inconclusive: no scenario was swept'
+      : `The sweep broke ${swept.filter(isBroken).length} of ${pluralize(swept.length, 'scenario')}`;
   const errors = unread.length === 0 ? '' : ` ${pluralize(unread.length, 'file')} couldn't be swept.`;
   return `${broken}${hasStopped ? ', but it stopped early' : ''}.${errors}\n`;
 }

@@ -5,6 +5,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { JUnitTestCase } from '../../explain/report/junit.ts';
 import {
   connectionErrorText,
+  countCheckedRuns,
   countsText,
   describeFault,
   describeUntried,
@@ -96,10 +97,8 @@ export function formatSweep(
 }
 
 /** A failure's text is a scenario that can be run, so its Why? follows as comments. */
-export function listSweepTestCases(
-  { scenario, findings, untried, budgetToFinish }: SweepJson,
-  whys: ReadonlyMap<SweepFinding, string>,
-): JUnitTestCase[] {
+export function listSweepTestCases(json: SweepJson, whys: ReadonlyMap<SweepFinding, string>): JUnitTestCase[] {
+  const { scenario, findings, untried, budgetToFinish } = json;
   const textOf = (each: SweepFinding): string => {
     const why = whys.get(each)?.trimEnd().split('\n') ?? [];
     return why.length === 0 ? each.repro : `${each.repro}\n${why.map((line) => `# ${line}`.trimEnd()).join('\n')}\n`;
@@ -116,7 +115,8 @@ export function listSweepTestCases(
   const reason = `Stopped before: ${countsText(untried)}. To finish the sweep, use --budget ${budgetToFinish}.`;
   const skipped =
     budgetToFinish === undefined ? [] : [{ ...passed, name: `${scenario}: the rest of the sweep`, skipped: reason }];
-  return [...(failed.length === 0 ? [passed] : failed), ...skipped];
+  const whole = { ...passed, message: countCheckedRuns(json) === 0 ? verdictText(json) : null };
+  return [...(failed.length === 0 ? [whole] : failed), ...skipped];
 }
 
 function faultLines(fault: FaultFindings<FindingJson>, { bug = [] }: HuntRequest): string[] {

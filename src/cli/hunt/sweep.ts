@@ -8,7 +8,7 @@ import { findMutation } from '../../mutations/catalog.ts';
 import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
-import { failsSweep } from '../../search/sweep/summary.ts';
+import { countCheckedRuns, failsSweep } from '../../search/sweep/summary.ts';
 import { planSweep, runNextCase, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
 import { assertPasses, listSweepSeeds, SWEEP_SEEDS, writeSweptText } from '../../search/sweep/swept-scenario.ts';
 import { runToEnd } from '../../simulation/result.ts';
@@ -69,7 +69,8 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   }
 
   if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
-  return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
+  if (isInterrupted) return EXIT_CODE.interrupted;
+  return countCheckedRuns(json) === 0 ? EXIT_CODE.unjudged : EXIT_CODE.ok;
 }
 
 async function sweepScenario(

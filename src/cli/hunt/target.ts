@@ -23,6 +23,7 @@ import type { Terminal } from '../io/terminal.ts';
 import { readExperimentKeys, selectSetting } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
+import { firstBuildOf } from './other-builds.ts';
 import { huntCommandText } from './request.ts';
 import { findSavedBase, withSavedMeanings, withSavedTiming } from './resumed-scenario.ts';
 
@@ -79,7 +80,7 @@ function selectHunted(input: ScenarioInput, { set = [] }: HuntFlags, saved: Hunt
 
 /** Returns what this command would take from a built-in scenario's earlier text; null if it has none that fits. */
 function readEarlierBase(id: string, input: ScenarioInput, flags: HuntFlags, saved: HuntJson): HuntBaseScenario | null {
-  const name = resolveLinkedName(id, saved.chunks[0]?.build ?? null);
+  const name = resolveLinkedName(id, firstBuildOf(saved) ?? null);
   if (name === id) return null;
 
   try {
@@ -145,7 +146,7 @@ async function checkTarget(
     );
   }
 
-  if (link === null) await terminal.atOnce(() => checkHuntedScript(scenario));
+  if (link === null) await terminal.atOnce(() => checkHuntedScript(scenario, flags.invariant === undefined));
   else await terminal.atOnce(() => warnOfFailedLine(scenario, parseRunOptions({}, link), terminal));
 
   // A counterexample's expectations only describe its bug, and a sweep needs a scenario that passes.

@@ -4,6 +4,8 @@ export const EXIT_CODE = {
   /** An expectation or a property failed, or a search found a violation. */
   failed: 1,
   badInput: 2,
+  /** The result rests on no judged run or comparison. */
+  unjudged: 2,
   bug: 3,
   interrupted: 130,
 } as const;

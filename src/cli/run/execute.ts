@@ -8,6 +8,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { describe, threadName } from '../../kernel/enabled-events.ts';
 import type { EventRecord, World } from '../../kernel/world.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { isJudged } from '../../simulation/evidence.ts';
 import type { StepResult } from '../../simulation/lesson/check-lesson.ts';
 import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
@@ -42,6 +43,11 @@ export interface ExecutedRun {
   readonly wallMs: number;
   /** Results of a lesson's steps, if they were played. */
   readonly steps?: readonly StepResult[];
+}
+
+/** Whether the run finished without checking anything. A lesson's steps are checks too. */
+export function isUnjudged({ result, isComplete, steps = [] }: ExecutedRun): boolean {
+  return isComplete && steps.length === 0 && !isJudged(result);
 }
 
 const SLICE_EVENTS = 5000;

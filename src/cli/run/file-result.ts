@@ -11,7 +11,9 @@ import {
 } from '../../experiment/failing-runs.ts';
 import { exportUnits } from '../../experiment/json.ts';
 import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
+import { hasNoJudgedRun } from '../../experiment/summary.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { NOTHING_CHECKED } from '../../simulation/evidence.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { refuseUnfinishableScript } from '../../simulation/unfinishable-scripts.ts';
 import { executeExperiment } from '../experiment/execute.ts';
@@ -22,10 +24,11 @@ import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts'
 import type { SharedThreads } from '../experiment/threads.ts';
 import { listMistakes } from '../io/mistakes.ts';
 import { parseRunInput } from '../io/run-input.ts';
-import { readScenarioOrExperiment, type ScenarioInput } from '../io/scenario-input.ts';
+import { readScenarioOrExperiment, wholeFileLocation, type ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { asksForMap } from '../io/variables.ts';
 import { reportMap } from '../outages/report.ts';
+import { isUnjudged } from './execute.ts';
 import { listSummaries, reportFailure, summarizeNamedFailure, type FailureReport } from './failure-report.ts';
 import { findProblemKey } from './find-problem.ts';
 import { withLessonSteps } from './lesson-report.ts';
@@ -108,6 +111,7 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
 
     const played = await withLessonSteps(run, options, script, terminal);
     if (!played.isComplete) return null;
+    if (isUnjudged(played)) throw new InputError(wholeFileLocation(file), NOTHING_CHECKED);
 
     const failure = played.result.ok
       ? null
@@ -135,6 +139,7 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
   const executed = await executeExperiment(plan, flags, terminal, threads);
   const { summary } = executed;
   if (!summary.isComplete && summary.runs.every(hasPassed)) return null;
+  if (hasNoJudgedRun(summary)) throw new InputError(wholeFileLocation(file), NOTHING_CHECKED);
 
   const replay = makeReplayCommand(plan.experiment, file, flags);
   const failing = summary.runs.filter((run) => !hasPassed(run));

@@ -10,7 +10,7 @@ import { basisFields, experimentJson, warningsJson } from '../experiment/experim
 import { failedLineJson } from '../explain/failed-line.ts';
 import { violationStepsJson } from '../explain/steps.ts';
 import { reproduceCommand } from '../io/run-options.ts';
-import type { ExecutedRun } from './execute.ts';
+import { isUnjudged, type ExecutedRun } from './execute.ts';
 import { keyJson, problemJson } from './problem-json.ts';
 
 export const runJson = z.strictObject({
@@ -116,7 +116,8 @@ export const runsJson = z.strictObject({
 
 export type RunsJson = z.output<typeof runsJson>;
 
-export function buildRunJson(run: Run, named: string, { result, isComplete, wallMs, steps }: ExecutedRun): RunJson {
+export function buildRunJson(run: Run, named: string, played: ExecutedRun): RunJson {
+  const { result, isComplete, wallMs, steps } = played;
   const {
     scenario,
     seed,
@@ -141,7 +142,7 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     preset,
     mutations: [...mutations],
     mode,
-    ok,
+    ok: ok && !isUnjudged(played),
     complete: isComplete,
     events,
     virtualMs: virtualUs / 1000,

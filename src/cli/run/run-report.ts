@@ -1,10 +1,11 @@
 /** Text output of `zablab run`: the settings before the narration, and the result after it. */
 
-import { joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
+import { formatCount, joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { countRequests, hasChecks, NOTHING_CHECKED } from '../../simulation/evidence.ts';
 import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../simulation/release-bugs-text.ts';
@@ -15,12 +16,12 @@ import { groupFailures, summarizeFailure } from '../../text/failures.ts';
 import { describeMeasurement } from '../../text/measurements.ts';
 import { nameStudentCode } from '../../text/student-code.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { describeEndState } from '../../view/end-state-text.ts';
+import { describeEndState, describeOutsiders, isCatchingUp } from '../../view/end-state-text.ts';
 import { findEndState } from '../../view/end-state.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { latestInputOf } from '../io/scenario-input.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
-import type { ExecutedRun } from './execute.ts';
+import { isUnjudged, type ExecutedRun } from './execute.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -79,20 +80,23 @@ export function formatRemainder(run: Run, result: RunResult, { colors }: Termina
 export function formatClosingLines(
   run: Run,
   named: string,
-  { result, isComplete, wallMs }: ExecutedRun,
+  played: ExecutedRun,
   { colors }: Terminal,
   watch: string | null = null,
 ): string {
+  const { result, isComplete, wallMs } = played;
   const { ok, events, virtualUs, traceHash } = result;
-  const verdict = !isComplete
-    ? colors.yellow('INTERRUPTED')
-    : ok
-      ? colors.green(passedText(result))
-      : colors.red('FAILED');
+  const verdict = formatVerdictWord(played, colors);
 
   const figures = `${pluralize(events, 'event')}, ${shortTimeText(virtualUs)} simulated in ${(wallMs / 1000).toFixed(2)} s, trace ${traceHash}`;
   const next = isComplete && !ok && watch !== null ? `To watch: ${watch}` : `To rerun: ${reproduceCommand(run, named)}`;
   return `${colors.bold(verdict)}  ${figures}\n${colors.dim(next)}\n`;
+}
+
+function formatVerdictWord(played: ExecutedRun, colors: Terminal['colors']): string {
+  if (!played.isComplete) return colors.yellow('INTERRUPTED');
+  if (isUnjudged(played)) return colors.yellow('INCONCLUSIVE');
+  return played.result.ok ? colors.green(passedText(played.result)) : colors.red('FAILED');
 }
 
 const FAILURES_SHOWN = 3;
@@ -107,19 +111,25 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
     warnings.length > WARNINGS_SHOWN ? [`and ${pluralize(warnings.length - WARNINGS_SHOWN, 'more warning')}`] : [];
 
   // A violation ends its run early, or says itself what's wrong.
-  const state =
-    played.isComplete && played.result.violation === null
-      ? describeEndState(findEndState(run.ensemble, run.monitor.checker))
-      : [];
+  const state = played.isComplete && played.result.violation === null ? describeEnd(run) : [];
 
   const lines = [
-    ...state.map((text) => `At the end: ${escapeControlChars(text)}`),
+    ...state.map((text) => escapeControlChars(text)),
     ...(!played.result.ok && runsSavedCode(run, terminal) ? [SAVED_CODE_NOTICE] : []),
     ...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning),
     ...more,
   ];
 
   return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('');
+}
+
+function describeEnd({ ensemble, monitor }: Run): string[] {
+  const end = findEndState(ensemble, monitor.checker);
+  const lasting = describeEndState({ ...end, outsiders: end.outsiders.filter((each) => !isCatchingUp(each)) });
+  return [
+    ...lasting.map((text) => `At the end: ${text}`),
+    ...describeOutsiders(end.outsiders.filter(isCatchingUp), 'ended'),
+  ];
 }
 
 /**
@@ -133,39 +143,46 @@ function runsSavedCode({ scenario, mutations }: Run, terminal: Terminal): boolea
   return mutations.some(({ id, code, isSealed }) => named.includes(id) && code !== undefined && isSealed !== true);
 }
 
-function answerText(
-  run: Run,
-  { result, isComplete }: ExecutedRun,
-  known: ReleaseBugs | null,
-  { colors }: Terminal,
-): string {
+function answerText(run: Run, played: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
+  const { result, isComplete } = played;
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
+  if (isUnjudged(played)) return `${colors.yellow('INCONCLUSIVE')}: ${NOTHING_CHECKED}.\n`;
+
   const details = listDetails(run, result);
   const allowed = groupFailures(result.expectations.filter((each) => !each.ok && !failsRun(each)));
   const missed = allowed.map((each) => `  Missed, which the scenario allows: ${summarizeFailure(each)}\n`);
-  const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
-  const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
-  const doubt =
-    unknown.length === 0 ? '' : `, but ${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`;
+  const met = hasChecks(run.scenario) && missed.length === 0 ? 'every expectation was met, and ' : '';
   if (result.ok && details.length === 0) {
-    return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
+    return `${colors.green('OK')}: ${met}no invariant was violated${describeCaveats(run, result)}.\n${missed.join('')}`;
   }
 
   const more = details.length > FAILURES_SHOWN ? [`and ${details.length - FAILURES_SHOWN} more`] : [];
   const lines = [...details.slice(0, FAILURES_SHOWN), ...more].map((line) => `  ${line}\n`);
   const heading = result.ok
     ? colors.green(passedText(result))
-    : `${colors.red('FAILED')}:${countFailedLines(result) || describeWhatHeld(run, result, known)}`;
+    : `${colors.red('FAILED')}:${countFailedLines(run, result) || describeWhatHeld(run, result, known)}`;
   return `${heading}\n${lines.join('')}${releaseBugsText(run, known)}`;
 }
 
+/** Returns the clause that qualifies a pass; empty if nothing does. */
+function describeCaveats(run: Run, result: RunResult): string {
+  const { ended, failed } = countRequests(run, result);
+  const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
+  const caveats = [
+    ...(failed === 0 ? [] : [`${formatCount(failed)} of ${pluralize(ended, 'request')} failed`]),
+    ...(unknown.length === 0 ? [] : [`${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`]),
+  ];
+  return caveats.length === 0 ? '' : `, but ${caveats.join(', and ')}`;
+}
+
 /** Only points to the failures, because their block follows the narration. */
-function countFailedLines({ expectations }: RunResult): string {
+function countFailedLines({ scenario }: Run, { expectations }: RunResult): string {
   const failed = expectations.filter(failsRun);
   if (failed.length === 0) return '';
 
   const lines = [...new Set(failed.flatMap(({ place }) => (place.line === 0 ? [] : String(place.line))))];
   const where = lines.length === 0 ? '' : `, on ${lines.length === 1 ? 'line' : 'lines'} ${joinFirstFew(lines)}`;
+  if (!hasChecks(scenario)) return ` the script${where}.`;
   return ` ${failed.length} of ${pluralize(expectations.length, 'expectation')}${where}.`;
 }
 
@@ -183,8 +200,15 @@ function describeInconclusive({ properties }: Pick<RunResult, 'properties'>): st
 }
 
 /** A scenario's question may have been answered although its run failed. */
-function describeWhatHeld({ preset }: Run, { expectations }: RunResult, known: ReleaseBugs | null): string {
-  if (expectations.length === 0 || expectations.some(({ ok }) => !ok)) return '';
+function describeWhatHeld(
+  { preset, scenario }: Run,
+  { expectations, unexpected }: RunResult,
+  known: ReleaseBugs | null,
+): string {
+  // A lesson can fail in its steps alone.
+  if (unexpected.length === 0) return '';
+  if (!hasChecks(scenario) || expectations.some(({ ok }) => !ok)) return ' an invariant was violated.';
+
   const also =
     known === null
       ? 'an invariant was violated'

@@ -12,6 +12,7 @@ import { parseCondition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { runsPrograms } from '../../scenario/programs/client-programs.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
+import { conditionHolds, isAboutBeliefs } from '../../simulation/conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
@@ -86,7 +87,12 @@ function accountForRule(scenario: Scenario, scene: Scene, { kind, operands }: Br
 
   // A limit on a measurement could also parse as a condition on a server's metric.
   const condition = parseLimit(operands.condition, scenario) === null ? parseCondition(operands.condition) : null;
-  return condition === null ? { cause: null, steps: [] } : accountForCondition(scene, condition, scriptStateOf(world));
+  if (condition === null) return { cause: null, steps: [] };
+
+  // A paused process still believes in the condition, so its state explains nothing.
+  const scope = scriptStateOf(world);
+  const isBelieved = kind === 'always' && isAboutBeliefs(condition) && conditionHolds(scene.ensemble, condition, scope);
+  return isBelieved ? { cause: null, steps: [] } : accountForCondition(scene, condition, scope);
 }
 
 function toExplanationStep(

@@ -61,7 +61,8 @@ export function* playToVerdict(
   const { lines } = run.scenario;
   const isHere = (index: number): boolean => lines[index] !== undefined && isSamePlace(lines[index].place, place);
   const isFailure = (result: ExpectationResult): boolean => failsRun(result) && isSamePlace(result.place, place);
-  const lastTurn = lines.findLastIndex((_, i) => isHere(i));
+  // A workload can fail long after the script has moved on.
+  const lastTurn = lines.findLastIndex(({ verb }, i) => verb !== 'workload' && isHere(i));
   const isPast = (): boolean =>
     lastTurn !== -1 && scriptStateOf(ensemble.world).line > lastTurn && ![...calls.values()].some(isHere);
   let seen = 0;

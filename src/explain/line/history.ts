@@ -262,6 +262,12 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { line, entry, conditions } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
 
+  const { id: event, at, node } = ensemble.world.record;
+  const note = notesOf(ensemble.world.record).find((each) => each.type === 'client-returned');
+  if (line?.verb === 'workload' && note?.error === 'NONODE') {
+    return { account: accountForReply(scene, { event, at, node, note }, []), isMet: null };
+  }
+
   const scope = scriptStateOf(ensemble.world);
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;

@@ -23,6 +23,8 @@ export interface ApplicationRule {
   readonly holds: (ensemble: Ensemble) => boolean;
   /** Whether it's about data, and fails only on servers that aren't serving. */
   readonly isExcused: (ensemble: Ensemble) => boolean;
+  /** Whether time alone breaks an `always` before the run is over. */
+  readonly breaksAfterLastEvent?: (ensemble: Ensemble) => boolean;
   readonly describeActual: (ensemble: Ensemble) => string;
 }
 
@@ -185,6 +187,7 @@ function checkEnd(
   for (const [i, rule] of rules.entries()) {
     counts['I-APP'] += 1;
     if (rule.kind === 'always' && states[i] === undefined) return broken('never-held', rule, ensemble);
+    if (states[i] === true && rule.breaksAfterLastEvent?.(ensemble) === true) return broken('always', rule, ensemble);
     if (rule.kind === 'eventually' && !rule.holds(ensemble)) return broken('eventually', rule, ensemble);
   }
 

@@ -6,7 +6,7 @@ import { expectedCondition } from '../../scenario/expected-condition.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 
-/** An entry about a znode. The other kinds need real timing or a whole run. */
+/** An entry about znodes. The other kinds need real timing or a whole run. */
 export interface ZnodeExpectation {
   readonly text: string;
   readonly condition: Condition;
@@ -22,7 +22,7 @@ export function readExpectations({ document, placeOf }: Scenario, explored: read
 
     throw new InputError(
       placeOf(['expect', i]),
-      `an exploration can't check this entry of "expect", but only a znode's final state, such as "/a exists on all". Remove it, or use \`zablab run\``,
+      `an exploration can't check this entry of "expect", but only the znodes' final state, such as "/a exists on all" or "same tree on all". Remove it, or use \`zablab run\``,
     );
   });
 }
@@ -32,5 +32,5 @@ function readZnodeExpectation(expected: Expectation): ZnodeExpectation | null {
   const condition = text === null ? null : parseCondition(text);
   if (text === null || condition === null) return null;
 
-  return ['node', 'fact'].includes(affirmed(condition).is) ? { text, condition } : null;
+  return ['node', 'fact', 'same-tree'].includes(affirmed(condition).is) ? { text, condition } : null;
 }

@@ -121,7 +121,8 @@ export function scriptRunOptions(scenario: Scenario, settings: HuntSettings) {
   const bugs = selectedMutations(settings).map(({ id }) => id);
   // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
   const { preset, mutations } = without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
-  const check = properties.length > 0 ? properties : scriptHuntProperties(scenario, settings);
+  const wanted = properties.length > 0 ? properties : scriptHuntProperties(scenario, settings);
+  const check = wanted.filter((id) => id !== 'I-SPEC' || settings.skipsSpecification !== true);
   return { preset, mutations, check, excusesLapses };
 }
 

@@ -33,6 +33,8 @@ export interface HuntParameters {
    * reports are counted as they arrive.
    */
   readonly inSeedOrder: boolean;
+  /** Whether a change that departs from Zab still gets all its seeds, with every check but I-SPEC. */
+  readonly searchesPastDeparture?: boolean;
 }
 
 export interface HuntCounterexample extends Counterexample {
@@ -78,6 +80,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly build?: string | undefined;
   /** Set if lower seeds hadn't finished. The hunt then doesn't count it yet, because one of those may take its place. */
   readonly isAheadOfTurn?: boolean | undefined;
+  /** Set for a departure from Zab, if the hunt went on from its seed with every other check. */
+  readonly isSearchedPast?: boolean | undefined;
 }
 
 interface SeedRange {
@@ -123,6 +127,8 @@ export interface Hunt {
   wallMs: number;
   /** Ids of the mutations that new chunks leave out. */
   without: readonly string[];
+  /** Whether new chunks leave out I-SPEC. */
+  skipsSpecification: boolean;
   /**
    * Seeds to run before `nextSeed`, lowest range last. They come from chunks that stopped at a counterexample and from
    * chunks that started too early.
@@ -152,6 +158,7 @@ export function makeHunt(order: HuntParameters): Hunt {
     firstSyncMs: null,
     wallMs: 0,
     without: order.settings.without,
+    skipsSpecification: false,
     left: [],
     nextSeed: order.first + (order.shard.index - 1) * SEEDS_PER_CHUNK,
     notRun: [],
@@ -164,7 +171,11 @@ export function nextChunkTask(hunt: Hunt): ChunkTask | null {
   const seeds = hunt.isOver || hangsTooOften(hunt.aborted) ? null : (hunt.left.pop() ?? nextSeeds(hunt));
   if (seeds === null) return null;
 
-  const task = { settings: { ...hunt.order.settings, without: hunt.without }, ...seeds };
+  const { without, skipsSpecification } = hunt;
+  const task = {
+    settings: { ...hunt.order.settings, without, ...(skipsSpecification && { skipsSpecification }) },
+    ...seeds,
+  };
   const before = hunt.underway.findLastIndex((each) => each.task.first < task.first);
   hunt.underway.splice(before + 1, 0, { task, report: null });
   return task;
@@ -226,7 +237,7 @@ export function listAheadOfTurn(hunt: Hunt): HuntCounterexample[] {
   return waiting.filter((each, i) => !isKnownBug(waiting.slice(0, i), each));
 }
 
-export function isSeedCounted({ chunks }: Hunt, seed: number): boolean {
+export function isSeedCounted({ chunks }: { readonly chunks: readonly SeedRange[] }, seed: number): boolean {
   return chunks.some(({ first, last }) => first <= seed && seed <= last);
 }
 
@@ -270,9 +281,15 @@ function countInOrder(hunt: Hunt, wallMs: number): void {
 function countReport(
   hunt: Hunt,
   { totals, find, aborted, ...chunk }: ChunkReport,
-  { last }: ChunkTask,
+  task: ChunkTask,
   wallMs: number,
 ): void {
+  const { last } = task;
+  if (find !== null && find.repro !== null && isDepartureToSearchPast(hunt, find, task)) {
+    const departure = makeCounterexample(find, find.repro, hunt.totals.runs + totals.runs, wallMs);
+    return searchPastDeparture(hunt, departure, task);
+  }
+
   const { coverage: _coverage, situations: _situations, firstSync: _firstSync, ...counts } = totals;
   hunt.wallMs = wallMs;
   hunt.chunks.push({ ...chunk, totals: counts });
@@ -281,6 +298,35 @@ function countReport(
   if (aborted.length > 0) hunt.aborted = mergeAbortedRunGroups([...hunt.aborted, ...aborted.map(makeAbortedRunGroup)]);
   if (find !== null) recordCounterexample(hunt, find);
   if (chunk.last < last) hunt.left.push({ first: chunk.last + 1, last });
+}
+
+/** Whether it's a departure from Zab that didn't end its hunt, and that no run has extended into harm. */
+export function isPassedDeparture({
+  property,
+  isSearchedPast,
+}: { readonly property: string } & Pick<HuntCounterexample, 'isSearchedPast'>): boolean {
+  return property === 'I-SPEC' && isSearchedPast === true;
+}
+
+/** Only the user's own change may be harmless. A bug from the catalog is known not to be, even if no run shows that. */
+function isDepartureToSearchPast(
+  { order }: Hunt,
+  { property, mutations }: Counterexample,
+  { settings }: ChunkTask,
+): boolean {
+  const isOwnChange = mutations.every(isCustomMutation);
+  return (
+    order.searchesPastDeparture === true && settings.skipsSpecification !== true && property === 'I-SPEC' && isOwnChange
+  );
+}
+
+/** The departure ended its run early, so its chunk runs again. */
+function searchPastDeparture(hunt: Hunt, departure: HuntCounterexample, { first, last }: SeedRange): void {
+  if (!hunt.skipsSpecification) hunt.found.push({ ...departure, isSearchedPast: true });
+  hunt.skipsSpecification = true;
+
+  hunt.left.push({ first, last });
+  hunt.left.sort((a, b) => b.first - a.first);
 }
 
 function makeCounterexample(
@@ -310,6 +356,11 @@ function recordCounterexample(hunt: Hunt, find: Counterexample): void {
   const known = hunt.found[at];
   if (known !== undefined) hunt.found[at] = withDuplicateSeeds(known, [find.seed]);
   else if (find.repro !== null) {
+    // A departure says nothing more once the same change fails another check.
+    const departure = hunt.found.findIndex(
+      (each) => isPassedDeparture(each) && each.mutations.join() === find.mutations.join(),
+    );
+    if (departure !== -1) hunt.found.splice(departure, 1);
     hunt.found.push(makeCounterexample(find, find.repro, hunt.totals.runs, hunt.wallMs));
   } else {
     hunt.aborted = mergeAbortedRunGroups([...hunt.aborted, makeAbortedRunGroup(unreproducedRun(find))]);

@@ -13,6 +13,8 @@ export interface SweepSummary<Finding extends SweepFinding = SweepFinding> {
   readonly notInjected: number;
   readonly derailed: number;
   readonly waitsForRecovery: boolean;
+  /** Whether the scenario expects anything besides its waits. */
+  readonly hasExpectations: boolean;
   readonly strategy?: 'lasting';
 }
 
@@ -40,12 +42,19 @@ export function groupByFault<Finding extends SweepFinding>(findings: readonly Fi
     .map((first) => ({ first, later: findings.filter((each) => each !== first && each.repro === first.repro) }));
 }
 
-export function verdictText({ findings, runs, untried }: SweepSummary): string {
+export function countCheckedRuns({ runs, notInjected, derailed }: SweepSummary): number {
+  return runs - notInjected - derailed;
+}
+
+export function verdictText(summary: SweepSummary): string {
+  const { findings, runs, untried, hasExpectations } = summary;
   const broken = new Set(findings.filter(failsSweep).map(({ line, expectation }) => `${line} ${expectation}`)).size;
   const scope = `in ${pluralize(runs, 'run')}${Object.keys(untried).length === 0 ? '' : ', but it stopped early'}`;
-  if (broken > 0) return `The sweep broke ${pluralize(broken, 'expectation')} ${scope}.`;
+  if (broken > 0) return `The sweep broke ${pluralize(broken, hasExpectations ? 'expectation' : 'check')} ${scope}.`;
+  if (countCheckedRuns(summary) === 0) return 'Inconclusive: the sweep has no run that it could check.';
+
   return findings.length === 0
-    ? `The sweep broke no expectation ${scope}.`
+    ? `The sweep broke no ${hasExpectations ? 'expectation' : 'invariant'} ${scope}.`
     : `The sweep caused only connection errors ${scope}.`;
 }
 

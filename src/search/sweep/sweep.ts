@@ -3,6 +3,7 @@
 import { withSeed } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { hasChecks } from '../../simulation/evidence.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { countByKind, listCaseSeries, nextSeries, type CaseSeries } from './cases.ts';
@@ -104,6 +105,7 @@ export function summarizeSweep(sweep: Sweep): SweepSummary {
     notInjected: counts['not-injected'],
     derailed: counts.derailed,
     waitsForRecovery: recovery !== null,
+    hasExpectations: hasChecks(sweep.scenario),
     ...(sweep.isLasting && { strategy: 'lasting' }),
   };
 }

@@ -9,6 +9,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { withSimpleTiming } from '../../scenario/timing.ts';
 import { normalizeWhitespace } from '../../scenario/whitespace.ts';
+import { isJudged, NOTHING_CHECKED } from '../../simulation/evidence.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { runToEnd } from '../../simulation/result.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
@@ -41,7 +42,10 @@ export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readon
 
 /** Throws an InputError that ends with `advice`, unless the scenario passes as it is. */
 export function assertPasses(scenario: Scenario, options: RunOptions, advice: string): void {
-  const { ok, expectations, unexpected } = runToEnd(openRun(scenario, options));
+  const result = runToEnd(openRun(scenario, options));
+  if (!isJudged(result)) throw new InputError({ file: scenario.file, line: 0, column: 0 }, NOTHING_CHECKED);
+
+  const { ok, expectations, unexpected } = result;
   if (ok) return;
 
   const unmet = expectations.find(failsRun);

@@ -111,7 +111,7 @@ function listBeliefs(
 }
 
 /** Returns null if the condition is about servers. */
-function findClients(ensemble: Ensemble, condition: Condition, bindings: NameBindings): string[] | null {
+export function findClients(ensemble: Ensemble, condition: Condition, bindings: NameBindings): string[] | null {
   if ('client' in condition) return clientsInCondition(ensemble, condition.client, bindings);
   if (!('state' in condition) || !CLIENT_STATES.includes(condition.state)) return null;
 

@@ -8,7 +8,8 @@ import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
-import { conditionHolds, isAboutBeliefs, readCondition } from '../conditions/evaluate-condition.ts';
+import { conditionHolds, isAboutBeliefs } from '../conditions/evaluate-condition.ts';
+import { readAlways } from '../conditions/outlasted-beliefs.ts';
 import { describeWrongBelief } from '../conditions/stale-beliefs.ts';
 import { scriptStateOf } from '../driver.ts';
 import { formatNoteMatch, matchesNote } from '../note-match.ts';
@@ -74,8 +75,7 @@ function makeBeliefTest(condition: Condition): FinalCondition['holds'] {
 
 function makeAlwaysTest(condition: Condition): FinalCondition['holds'] {
   let hasHeld = true;
-  return (ensemble) =>
-    (hasHeld &&= readCondition(ensemble, condition, scriptStateOf(ensemble.world), 'served') !== 'false');
+  return (ensemble) => (hasHeld &&= readAlways(ensemble, condition) !== 'false');
 }
 
 function onTrace(

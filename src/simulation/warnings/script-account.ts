@@ -22,6 +22,7 @@ import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { SNAPSHOT } from '../../zookeeper/zab/thread-kinds.ts';
 import { canConnect } from '../conditions/first-sessions.ts';
 import { followsWaitForServers, scriptStateOf, type ScriptState } from '../driver.ts';
+import type { RequestCounts } from '../evidence.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { editsVoters } from '../scenario-members.ts';
 import { armRule, dropFiredRules, followNearMisses, type ArmedRules } from './armed-faults.ts';
@@ -66,6 +67,8 @@ export interface ScriptAccount extends ArmedRules {
   previous: EnteredLine | null;
   /** The workload lines that ran at the same moment as the latest one. */
   workloads: readonly EnteredLine[];
+  /** Of the script's own lines. */
+  requests: RequestCounts;
   faults: FaultWatch;
   warnings: readonly RunWarning[];
   startedPrograms: readonly number[];
@@ -112,6 +115,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     current: null,
     previous: null,
     workloads: [],
+    requests: { ended: 0, failed: 0 },
     unfired: [],
     faults: NO_FAULTS_WATCHED,
     warnings: [],
@@ -345,20 +349,18 @@ function onReply(
   note: Parameters<typeof endingOf>[0],
   blocker: CaughtNote | undefined,
 ): void {
-  if (
-    line?.verb !== 'operation' ||
-    line.expect !== undefined ||
-    isSequence(line.operation) !== (note.type === 'client-sequence-done')
-  ) {
-    return;
-  }
+  if (line?.verb !== 'operation' || isSequence(line.operation) !== (note.type === 'client-sequence-done')) return;
 
   const { error, outcome } = endingOf(note, true);
+  // Watching a znode that doesn't exist yet is what exists is for.
+  const awaitsZnode = error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch;
+  const isUnexpected = error !== 'OK' && !awaitsZnode && line.expect === undefined;
+  account.requests = { ended: account.requests.ended + 1, failed: account.requests.failed + Number(isUnexpected) };
+  if (!isUnexpected) return;
+
   // A script sends a request with `async` so that a fault can interrupt it.
   if (outcome === 'unknown' && line.async === true) return;
 
-  // Watching a znode that doesn't exist yet is what exists is for.
-  if (error === 'OK' || (error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch)) return;
   if (blocker !== undefined) return warn(account, blockedRequestWarning(ensemble, line, blocker));
 
   const parent = error === 'NONODE' ? findMissingParent(ensemble, lines, line, note) : null;

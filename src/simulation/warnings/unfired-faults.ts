@@ -12,6 +12,8 @@ import { adviseOnUnfired } from './unmatchable-faults.ts';
 interface UnfiredFault {
   /** Null for a fault from outside the script. */
   readonly line: ScriptLine | null;
+  /** The fault as a script line. */
+  readonly name: string;
   /** The whole sentence, which names the fault. */
   readonly text: string;
   /** Completes "because". */
@@ -33,14 +35,23 @@ export function listUnfiredFaults({ lines }: Scenario, { unfired }: ArmedRules, 
     const advice = needsAdvice
       ? (adviseOnUnfired(lines, line) ?? describeNearMisses(misses, action.match) ?? idle)
       : null;
-    return { line, text: describeUnfiredRule(rule, world), reason: describeReason(rule), advice };
+    return {
+      line,
+      name: nameRule(rule, world),
+      text: describeUnfiredRule(rule, world),
+      reason: describeReason(rule),
+      advice,
+    };
   });
 }
 
 export function describeUnfiredRule(rule: ArmedRule, world: World): string {
+  return `"${nameRule(rule, world)}" never fired, because ${describeReason(rule)}`;
+}
+
+function nameRule({ line, action }: ArmedRule, world: World): string {
   const names = world.nodes.map(({ name }) => name);
-  const text = rule.line?.text ?? formatInlineValue(actionToScriptLine(rule.action, names)).slice(2, -2);
-  return `"${text}" never fired, because ${describeReason(rule)}`;
+  return line?.text ?? formatInlineValue(actionToScriptLine(action, names)).slice(2, -2);
 }
 
 function describeReason({ action, isCleared, flaw }: ArmedRule): string {

@@ -222,6 +222,7 @@ test('hunt prints its statistics only with --level detail, and is inconclusive i
   const idle = await zablab(['hunt', '--merge', folder]);
   expect(idle.out).toContain('Inconclusive: the ensemble never served');
   expect(idle.out).not.toContain('No violations');
+  expect(idle.code).toBe(2);
 });
 
 test('hunt --coverage names the settings, requests, messages, and faults that its runs left out', async () => {
@@ -273,11 +274,11 @@ test('hunt --keep-going stops once it has found every known bug', async () => {
   expect(JSON.parse(out)).toMatchObject({ found: [{ mutation: 'ZOOKEEPER-2845' }], complete: true });
 });
 
-test('hunt exits with 1 and says why when the invariant was never exercised', async () => {
+test('hunt exits with 2 and says why when the invariant was never exercised', async () => {
   const junit = join(newFolder(), 'junit.xml');
   const silent = ['--invariant', 'I-MUTEX', '--strategy', 'random', '--seeds', '1..2', '--junit', junit];
   const { code, err } = await zablab(['hunt', ...silent, ...ALONE]);
-  expect(code).toBe(1);
+  expect(code).toBe(2);
   await expectTexts('cli/hunt-without-verdict.txt', { 'a hunt for broken locks without a lock': err });
   expect(readFileSync(junit, 'utf8')).toContain('<failure type="hunt" message="I-MUTEX ');
 });

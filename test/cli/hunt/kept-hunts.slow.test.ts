@@ -4,6 +4,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { huntJson, savedHuntJson } from '../../../src/cli/hunt/json.ts';
+import { isFromThisBuild } from '../../../src/cli/hunt/other-builds.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -38,25 +39,22 @@ describe.for(FOLDERS)('%s', (name) => {
     expect(huntJson.parse(JSON.parse(out)).found.map(({ repro }) => repro)).toEqual(counterexamples);
   });
 
-  test('resumes, and keeps its finished seeds and counterexamples', async () => {
+  test('resumes, keeps its counterexamples, and otherwise runs its seeds again', async () => {
     const saved = savedHuntJson.parse(readHunt(folder));
-    const { first, last } = saved.seeds ?? expect.unreachable(name);
+    const { first } = saved.seeds ?? expect.unreachable(name);
     const words = [
       ...[SCENARIOS[name] ?? []].flat(),
       ...saved.mutations.flatMap((id) => ['--bug', id]),
       ...saved.properties.flatMap((id) => ['--invariant', id]),
     ];
-    const { code, out, err } = await hunt(
-      `--seeds ${first}..${last + 1} --resume --json --out`,
-      copyOf(name),
-      ...words,
-    );
+    const { code, out, err } = await hunt(`--seeds ${first}..${first} --resume --json --out`, copyOf(name), ...words);
     expect([0, 1], err).toContain(code);
 
     const { chunks, found, runs, strategy } = huntJson.parse(JSON.parse(out));
-    expect(chunks.slice(0, saved.chunks.length)).toMatchObject(saved.chunks);
+    if (saved.found.length > 0) expect(chunks).toMatchObject(saved.chunks);
+    else expect(chunks.every(isFromThisBuild)).toBe(true);
     expect(found.slice(0, saved.found.length).map(({ repro }) => repro)).toEqual(counterexamples);
-    expect(runs).toBe(saved.runs + (saved.found.length === 0 ? 1 : 0));
+    expect(runs).toBe(saved.found.length === 0 ? 1 : saved.runs);
 
     const isUnknown = saved.strategy === 'all';
     expect(strategy).toBe(isUnknown ? 'thorough' : saved.strategy);
@@ -64,12 +62,9 @@ describe.for(FOLDERS)('%s', (name) => {
   });
 });
 
-test("new seeds get the checks that the saved hunt's version lacked", async () => {
-  const { out } = await hunt('--bug ZOOKEEPER-2845 --runs 7 --resume --json --out', copyOf('hunt-0.3.0'));
-  expect(JSON.parse(out).chunks.map(({ exercised }: { exercised: object }) => 'I-SPEC' in exercised)).toEqual([
-    false,
-    true,
-  ]);
+test("all seeds get the checks that the saved hunt's version lacked", async () => {
+  const { out } = await hunt('--bug ZOOKEEPER-2845 --runs 1 --resume --json --out', copyOf('hunt-0.3.0'));
+  expect(JSON.parse(out).chunks.map(({ exercised }: { exercised: object }) => 'I-SPEC' in exercised)).toEqual([true]);
 });
 
 test("a changed run that an old checkout couldn't replay doesn't keep a hunt from opening", () => {

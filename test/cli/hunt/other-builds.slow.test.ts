@@ -18,7 +18,7 @@ function editedCopy(folder: string, from = runningBuildId(), to = 'before-the-ed
   return copy;
 }
 
-test("resuming and merging name another build's seeds, and don't count them as a test of this one", async () => {
+test("merging names another build's seeds, and resuming runs them again", async () => {
   const own = newFolder();
   await hunt(own, '--runs 1');
   const other = editedCopy(own);
@@ -28,12 +28,14 @@ test("resuming and merging name another build's seeds, and don't count them as a
   expect(await merge(other)).toMatch(/^(?!.*Tested).*Seed 1 ran on another build/);
   expect(await merge(other, own)).not.toContain('another build');
 
-  const mixed = /this build's servers\. 1 run found nothing[^]*Seed 1 ran on another build/;
-  expect(await hunt(other, '--runs 2 --resume')).toMatchObject({ code: 0, out: expect.stringMatching(mixed) });
-
   const junit = join(newFolder(), 'hunt.xml');
-  expect(await merge(other, '--junit', junit)).toMatch(mixed);
+  expect((await zablab(['hunt', '--merge', other, '--junit', junit])).code).toBe(0);
   expect(readFileSync(junit, 'utf8')).toContain('Seed 1 ran on another build');
+
+  const resumed = await hunt(other, '--runs 2 --resume');
+  expect(resumed).toMatchObject({ code: 0, err: expect.stringContaining('Another build made 1 saved run') });
+  expect(resumed.out).toMatch(/this build's servers\. 2 runs found nothing/);
+  expect(await merge(other)).not.toContain('another build');
   expect(await merge(editedCopy(other))).toContain('Seeds 1..2 ran on another build');
 });
 
@@ -46,6 +48,17 @@ test("another build's counterexample isn't blamed on the current edit", async ()
   const { code, out } = await hunt(editedCopy(compared), '--bug commit-with-minority --resume');
   expect([code, out]).toEqual([1, expect.stringContaining('Another build found it')]);
   expect(out).not.toContain('your change makes');
+});
+
+test("a counterexample that this build doesn't reproduce isn't replaced", async () => {
+  const saved = newFolder();
+  await hunt(saved, '--bug commit-with-minority');
+  const stale = editedCopy(editedCopy(saved), '"property": "', '"property": "I-MUTEX", "sentence": "');
+  const before = readFileSync(join(stale, 'hunt.json'), 'utf8');
+
+  const { code, err } = await hunt(stale, '--bug commit-with-minority --resume');
+  expect([code, err]).toEqual([2, expect.stringContaining("can't confirm")]);
+  expect(readFileSync(join(stale, 'hunt.json'), 'utf8')).toBe(before);
 });
 
 test("an earlier release's seeds ran on another build, even once this one has saved them again", async () => {

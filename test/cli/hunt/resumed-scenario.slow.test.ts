@@ -24,11 +24,11 @@ test('a hunt of a rewritten scenario resumes with its original command, and agai
   const folder = copyOldHunt();
   const script = withSimpleTiming(readHunt(folder).script);
 
-  for (const runs of [6, 7]) {
+  for (const runs of [1, 2]) {
     const { code, out, err } = await hunt(folder, 'apps/configuration', `--seeds 1..${runs} --resume`);
     expect(code, err).toBe(0);
     expect(err).toContain('apps/configuration differs from what this hunt began with');
-    expect(out + err).toContain('Seeds 1..6 ran on another build');
+    expect((out + err).includes('Another build made 6 saved runs')).toBe(runs === 1);
     expect(readHunt(folder)).toMatchObject({ script, runs });
   }
 });
@@ -38,8 +38,8 @@ test.for([
   ['a program', 'A database publishes', 'The database announces'],
 ])('it keeps %s that no version of the scenario has any longer', { tags: ['release'] }, async ([, from, to]) => {
   const folder = copyOldHunt((script) => script.replace(from!, to!));
-  expect(await hunt(folder, 'apps/configuration', '--seeds 1..7 --resume')).toMatchObject({ code: 0 });
-  expect(readHunt(folder)).toMatchObject({ script: expect.stringContaining(to!), runs: 7 });
+  expect(await hunt(folder, 'apps/configuration', '--seeds 1..1 --resume')).toMatchObject({ code: 0 });
+  expect(readHunt(folder)).toMatchObject({ script: expect.stringContaining(to!), runs: 1 });
 });
 
 test('a hunt that took only the ensemble of a rewritten scenario resumes with that ensemble', async () => {
@@ -87,7 +87,7 @@ test("it refuses another value of an experiment's variable", async () => {
 test("it refuses a user's own file once that has changed", async () => {
   const folder = copyOldHunt();
   const { script } = readHunt(folder);
-  const resume = (text: string) => hunt(folder, savedAs('mine.yaml', text), '--seeds 1..6 --resume');
+  const resume = (text: string) => hunt(folder, savedAs('mine.yaml', text), '--seeds 1..1 --resume');
 
   expect(await resume(script.replace('count: 3', 'count: 2'))).toMatchObject({
     code: 2,

@@ -164,6 +164,6 @@ test("a hunt from a lone client's script can't tell a change from the original b
 
 test('a hunt calls a broken rule of the specification a departure', async () => {
   const four = save('four.yaml', 'name: four\nensemble: { servers: 4 }');
-  const { out } = await hunt(four, ...twoAcks(), '--against', 'original', '--runs', '1');
+  const { out } = await hunt(four, ...twoAcks(), '--against', 'original', '--runs', '1', '--invariant', 'I-SPEC');
   expect(out).toMatch(/^Your change departs from Zab's specification \(I-SPEC\)[^]*The original doesn't violate/);
 });

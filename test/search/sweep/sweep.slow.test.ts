@@ -94,7 +94,7 @@ test("a correct application isn't blamed for a setup that the fault has spoiled"
 
   const named = repeats(1, 0) === 1 ? 'apps/configuration' : '-';
   const { code, out } = await zablab(['hunt', named, '--sweep', '--runs', '1', '--budget', '9min'], { stdin });
-  expect(out).toMatch(/broke no expectation[^]*whose fault spoiled the setup/);
+  expect(out).toMatch(/broke no (?:expectation|invariant)[^]*whose fault spoiled the setup/);
   expect(code).toBe(0);
 });
 

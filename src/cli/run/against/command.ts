@@ -1,5 +1,6 @@
 /** `zablab run --against`: runs the same files and seeds with and without the user's change. */
 
+import { findInvariant } from '../../../properties/names.ts';
 import { InputError } from '../../../scenario/input-error.ts';
 import { readPlainOrNull, valueAt } from '../../../scenario/yaml-text.ts';
 import { compareHarm } from '../../../search/hunt/harm-level.ts';
@@ -67,6 +68,7 @@ export async function runAgainstCommand(
   if (json === null) return EXIT_CODE.interrupted;
 
   printResult(terminal, flags, formatChange(json, terminal));
+  if (json.runs === json.crashed) return EXIT_CODE.unjudged;
   return json.ok ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
@@ -115,14 +117,15 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
     }
   }
 
+  const crashed = pairs.filter(({ original, changed }) => original.isCrashed && changed.isCrashed).length;
   return {
     formatVersion: 1,
-    ok: checks.every(({ verdict }) => verdict !== 'now fails'),
+    ok: pairs.length > crashed && checks.every(({ verdict }) => verdict !== 'now fails'),
     against,
     runs: pairs.length,
     differed: pairs.filter(({ original, changed }) => original.traceHash !== changed.traceHash).length,
     stillFailing: pairs.filter(failsAlike).length,
-    crashed: pairs.filter(({ original, changed }) => original.isCrashed && changed.isCrashed).length,
+    crashed,
     checks: checks.toSorted(compareSeverity),
     measurements,
     skipped,
@@ -132,10 +135,10 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
 /** A change that commits too early passes every scenario that lacks the fault that would lose the write. */
 function withDurability(comparison: Comparison, { text }: ScenarioInput): Comparison {
   const { flags } = comparison;
-  const own = parseNameList(valueAt(readPlainOrNull(text), ['check']));
-  if (flags.invariant !== undefined || own.includes(DURABILITY)) return comparison;
+  const chosen = flags.invariant ?? parseNameList(valueAt(readPlainOrNull(text), ['check']));
+  if (chosen.some((name) => findInvariant(name) === DURABILITY)) return comparison;
 
-  return { ...comparison, flags: { ...flags, invariant: [...own, DURABILITY] } };
+  return { ...comparison, flags: { ...flags, invariant: [...chosen.filter((name) => name !== 'none'), DURABILITY] } };
 }
 
 /** Without that check, the command that opens a run would say that it violates nothing. */

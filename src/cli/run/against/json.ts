@@ -41,7 +41,7 @@ const measurement = z.strictObject({
 
 export const changeJson = z.strictObject({
   formatVersion: z.literal(1),
-  /** Whether nothing now fails. */
+  /** Whether some runs were compared, and nothing now fails. */
   ok: z.boolean(),
   against: z.string(),
   /** Each was made on both sides. */
