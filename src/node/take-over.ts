@@ -240,7 +240,10 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
 
   override async check(): Promise<void> {
     const { violation } = this.stage;
-    if (violation !== null) throw await this.violationOf(violation);
+    if (violation === null) return;
+
+    this.stage.testWarnings.excuseClaims();
+    throw await this.violationOf(violation);
   }
 
   async violationOf(violation: ViolationRecord, cause = violation.cause): Promise<Violation> {

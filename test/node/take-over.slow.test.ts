@@ -12,7 +12,7 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, createGzip, gunzip, gzip, zstdCompress } from 'node:zlib';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Violation } from '../../src/index.ts';
 import type { Simulation } from '../../src/library/simulate-types.d.ts';
 import type { TakenOver, TakeOverOptions } from '../../src/node/take-over-types.d.ts';
@@ -354,6 +354,7 @@ describe('the run', () => {
   });
 
   test("reports a violation of the program's own invariant", async () => {
+    using emitted = vi.spyOn(process, 'emitWarning');
     start({ page: 'https://example.org/zablab/' });
     const violation = await sim
       .run(async () => {
@@ -372,6 +373,7 @@ describe('the run', () => {
     const { code, out } = await zablab(['run', link]);
     expect(out).toContain(` event ${(violation as Violation).event}: nobody creates /a`);
     expect(code).toBe(0);
+    expect(emitted).not.toHaveBeenCalledWith(expect.stringContaining('never threw'), 'Zablab');
   });
 });
 
