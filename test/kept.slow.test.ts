@@ -6,6 +6,9 @@ import { hashText } from '../src/base/hash.ts';
 import { readLink } from '../src/cli/io/link.ts';
 import { parseRunOptions } from '../src/cli/io/run-options.ts';
 import { makeLinkDivergenceChecker } from '../src/cli/run/link-watcher.ts';
+import { parseOutageMap } from '../src/experiment/outages/map.ts';
+import { NEWEST_RELEASE } from '../src/mutations/releases.ts';
+import { withLinkedRelease } from '../src/scenario/former/map-release.ts';
 import { checkpointEvents, shortenHash } from '../src/scenario/link.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { writeFragment } from '../src/scenario/share/fragment.ts';
@@ -103,6 +106,16 @@ test("the address of an experiment's page in version 0.4.0 still holds its text"
   expect(await zablab(['run', '-', '--set', 'fault=kill', '--seed', '1'], { stdin: text })).toMatchObject({
     code: 0,
   });
+});
+
+test("the address of a map's page in version 0.18.0 keeps the release that it showed", async () => {
+  const { link } = await readLink(textOf('map-0.18.0.fragment').trim());
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  const shown = (choices: typeof link.choices) => parseOutageMap(withLinkedRelease(text, choices), 'map').preset;
+
+  expect([shown(link.choices), shown({ preset: '3.9.7' })]).toEqual(['3.9.5', '3.9.7']);
+  expect(withLinkedRelease(text, { preset: NEWEST_RELEASE })).toBe(text);
+  expect(withLinkedRelease(`${text}preset: 3.8.0\n`, link.choices)).toBe(`${text}preset: 3.8.0\n`);
 });
 
 test('serve accepts a script that version 0.4.0 saved', async () => {

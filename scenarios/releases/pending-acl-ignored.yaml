@@ -2,8 +2,8 @@
 name: Leader ignores a pending setACL and allows a forbidden create
 about: >
   Alice makes /a read-only and, without waiting for the reply, creates a child. For a pending setACL, the leader records the new ACL version but not
-  the ACL itself, so it checks the create against the old ACL and allows it. Every release does this. A moment later, the same create is rejected.
-  With the fix, it's rejected the first time.
+  the ACL itself, so it checks the create against the old ACL and allows it. A moment later, the same create is rejected.
+  With the fix, which 3.8.8 and 3.9.7 have, it's rejected the first time.
 mutations: pending-acl-ignored
 clients:
   - name: alice

@@ -3,13 +3,14 @@
  * system properties that override it.
  */
 
-import { modeledRelease, describeAssumedReleases } from '../mutations/releases.ts';
+import { describeAssumedReleases, isRelease } from '../mutations/releases.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { withAuthProvider } from '../scenario/settings/security-settings.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { scenarioClients, scenarioServers, tableSettingsOf } from '../simulation/ensemble-spec.ts';
 import { createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
 import { describeLaterPatches } from '../simulation/releases.ts';
+import { hasAdminServerOff } from '../zoocfg/judged-release.ts';
 import { readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
 import { validateAppNames, type ClientApplication } from './app-ports.ts';
 import type { SaslLogins } from './secure/logins.ts';
@@ -120,18 +121,22 @@ export function resolveServeConfig(requested: ServeRequest): ServeConfig {
   };
 }
 
-/** Returns the first AdminServer's port, or null for none. Master starts one only on request (ZOOKEEPER-5050). */
+/**
+ * Returns the first AdminServer's port, or null for none. From 3.10, a server starts one only on request
+ * (ZOOKEEPER-5050).
+ */
 function resolveAdminPort(
   { adminPort = null, preset }: ServeRequest,
   { settings, preset: named }: ParsedSource,
 ): { readonly port: number | null; readonly warnings: readonly string[] } {
-  const isMaster = modeledRelease(preset ?? named ?? 'fixed') === 'master';
-  const isOff = adminPort === null && settings.adminPort !== null && isMaster && !settings.requestsAdmin;
+  const release = preset ?? named ?? 'fixed';
+  const isOffByDefault = isRelease(release) && hasAdminServerOff(release);
+  const isOff = adminPort === null && settings.adminPort !== null && isOffByDefault && !settings.requestsAdmin;
   return isOff
     ? {
         port: null,
         warnings: [
-          "admin.serverPort has no effect, because master's AdminServer is off by default. Add admin.enableServer=true",
+          `admin.serverPort has no effect, because ${release}'s AdminServer is off by default. Add admin.enableServer=true`,
         ],
       }
     : { port: adminPort ?? settings.adminPort, warnings: [] };

@@ -9,9 +9,10 @@ import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseQuorumGroups } from '../scenario/settings/quorum-groups.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { decodeLeniently } from '../scenario/share/decode-text.ts';
+import { chooseRelease } from '../zoocfg/judged-release.ts';
 import { findStartupError, formatStartupError, type StartupError } from '../zoocfg/zoo-cfg-errors.ts';
 import { parseSettings, readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
-import { findWeightsWithoutServer, NO_CLIENT_PORT_WARNING } from '../zoocfg/zoo-cfg-warnings.ts';
+import { findPurgeOverflow, findWeightsWithoutServer, NO_CLIENT_PORT_WARNING } from '../zoocfg/zoo-cfg-warnings.ts';
 import { inTextOrder } from '../zookeeper/server/config/config-text.ts';
 import { hostText } from '../zookeeper/server/config/server-line.ts';
 import { withoutPasswords } from './secure/credentials.ts';
@@ -81,6 +82,9 @@ export function readZooCfg(
   const hasSecurePort =
     (read.secure.get('secureClientPort')?.value ?? '') !== '' || servers.some(({ securePort }) => securePort !== null);
   const ports = assignClientPorts(servers, port);
+
+  const values = new Map([...settings, ...members].map(({ key, value }) => [key, value]));
+  const oddities = [...findWeightsWithoutServer(values), ...findPurgeOverflow(values, chooseRelease(preset))];
   return {
     ...read,
     server: {
@@ -97,9 +101,7 @@ export function readZooCfg(
     differences: [
       ...refusedText(findStartupError(text, readFile, preset), file),
       ...(hasPlainPort || hasSecurePort ? [] : [`${file}: ${NO_CLIENT_PORT_WARNING}`]),
-      ...findWeightsWithoutServer(new Map(members.map(({ key, value }) => [key, value]))).map(
-        (warning) => `${file}: ${warning}`,
-      ),
+      ...oddities.map((warning) => `${file}: ${warning}`),
     ],
   };
 }

@@ -67,10 +67,10 @@ export type Duration =
 
 /** A ZooKeeper release, or `fixed` for no known bugs. */
 export type Preset =
-  | 'fixed' | 'master' | '3.9.5' | '3.9.4' | '3.9.3' | '3.9.2' | '3.9.1' | '3.9.0' | '3.8.6' | '3.8.5' | '3.8.4' | '3.8.3' | '3.8.2'
-  | '3.8.1' | '3.8.0' | '3.7.2' | '3.7.1' | '3.7.0' | '3.6.4' | '3.6.3' | '3.6.2' | '3.6.1' | '3.6.0' | '3.5.10' | '3.5.9' | '3.5.8'
-  | '3.5.7' | '3.5.6' | '3.5.5' | '3.5.4' | '3.5.3' | '3.5.2' | '3.5.1' | '3.5.0' | '3.4.14' | '3.4.13' | '3.4.12' | '3.4.11'
-  | '3.4.10' | '3.4.9' | (string & {});
+  | 'fixed' | 'master' | '3.10.0' | '3.9.7' | '3.9.6' | '3.9.5' | '3.9.4' | '3.9.3' | '3.9.2' | '3.9.1' | '3.9.0' | '3.8.8' | '3.8.7'
+  | '3.8.6' | '3.8.5' | '3.8.4' | '3.8.3' | '3.8.2' | '3.8.1' | '3.8.0' | '3.7.2' | '3.7.1' | '3.7.0' | '3.6.4' | '3.6.3' | '3.6.2'
+  | '3.6.1' | '3.6.0' | '3.5.10' | '3.5.9' | '3.5.8' | '3.5.7' | '3.5.6' | '3.5.5' | '3.5.4' | '3.5.3' | '3.5.2' | '3.5.1' | '3.5.0'
+  | '3.4.14' | '3.4.13' | '3.4.12' | '3.4.11' | '3.4.10' | '3.4.9' | (string & {});
 
 /** A bug from `zablab list bugs`. */
 export type BugId =
@@ -84,10 +84,11 @@ export type BugId =
   | 'ZOOKEEPER-3127' | 'ZOOKEEPER-3125' | 'ZOOKEEPER-3145' | 'ZOOKEEPER-1573' | 'snapshot-named-at-end' | 'ZOOKEEPER-1863'
   | 'ZOOKEEPER-1412' | 'ZOOKEEPER-4537' | 'ZOOKEEPER-2684' | 'ZOOKEEPER-2886' | 'ZOOKEEPER-4508' | 'ZOOKEEPER-4921'
   | 'ZOOKEEPER-4466' | 'ZOOKEEPER-4471' | 'ZOOKEEPER-4475' | 'ZOOKEEPER-4655' | 'ZOOKEEPER-4799' | 'ZOOKEEPER-2590'
-  | 'ZOOKEEPER-2623' | 'ZOOKEEPER-4306' | 'throttled-set-watches' | 'upgraded-session-ignored' | 'read-only-needs-local-sessions'
-  | 'ZOOKEEPER-4728' | 'release-3.8.0' | 'init-limit-until-uptodate' | 'ZOOKEEPER-4026' | 'ZOOKEEPER-4240' | 'ZOOKEEPER-4743'
-  | 'ZOOKEEPER-4915' | 'delete-container-undecoded' | 'reconfig-without-header' | 'reconfig-behind-commit' | 'ZOOKEEPER-2172'
-  | 'ZOOKEEPER-2212' | 'ZOOKEEPER-3534' | 'pending-acl-ignored' | 'trunc-snapshot-not-fsynced' | 'first-snapshot-not-fsynced'
+  | 'set-watches-unchecked' | 'delete-container-unchecked' | 'ZOOKEEPER-5091' | 'ZOOKEEPER-2623' | 'ZOOKEEPER-4306'
+  | 'throttled-set-watches' | 'upgraded-session-ignored' | 'read-only-needs-local-sessions' | 'ZOOKEEPER-4728' | 'release-3.8.0'
+  | 'init-limit-until-uptodate' | 'ZOOKEEPER-4026' | 'ZOOKEEPER-4240' | 'ZOOKEEPER-4743' | 'ZOOKEEPER-4915'
+  | 'delete-container-undecoded' | 'reconfig-without-header' | 'reconfig-behind-commit' | 'ZOOKEEPER-2172' | 'ZOOKEEPER-2212'
+  | 'ZOOKEEPER-3534' | 'pending-acl-ignored' | 'trunc-snapshot-not-fsynced' | 'first-snapshot-not-fsynced'
   | 'snapshot-overwrites-its-like' | 'recovered-log-not-fsynced' | 'rolled-log-not-fsynced' | 'log-read-across-holes'
   | 'database-kept-after-log-failure' | 'log-behind-partial-record' | 'torn-middle-refused' | 'ZOOKEEPER-2003' | 'ZOOKEEPER-2332'
   | 'epoch-frozen-before-file' | 'newer-epoch-ignored' | 'child-lost-on-replay' | 'session-owned-by-server'

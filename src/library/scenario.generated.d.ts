@@ -248,7 +248,7 @@ export interface EnsembleSettings {
   readonly containerMaxNeverUsedInterval?: Duration;
   /** As in ZooKeeper: number of snapshots that a purge keeps (at least 3). */
   readonly 'autopurge.snapRetainCount'?: string | number | boolean;
-  /** As in ZooKeeper: hours between purges of old snapshots and logs, or 0 to disable purging; the master branch also accepts a duration such as 30m. */
+  /** As in ZooKeeper: hours between purges of old snapshots and logs, or 0 to disable purging; 3.10 also accepts a duration such as 30m. */
   readonly 'autopurge.purgeInterval'?: string | number | boolean;
   /** As in ZooKeeper: milliseconds to wait before resending an unanswered vote. */
   readonly 'fastleader.minNotificationInterval'?: string | number | boolean;

@@ -11,6 +11,7 @@ import { sessionCloseDeletesByPath } from './bugs/close-goes-by-path.ts';
 import { sessionCloseSkipsWatches } from './bugs/close-without-a-word.ts';
 import { commitWithMinority } from './bugs/commit-with-minority.ts';
 import { databaseKeptAfterLogFailure } from './bugs/database-kept-after-log-failure.ts';
+import { deleteContainerUnchecked } from './bugs/delete-container-unchecked.ts';
 import { deleteContainerUndecoded } from './bugs/delete-container-undecoded.ts';
 import { drainAfterFastForward } from './bugs/drain-after-fast-forward.ts';
 import { endedSessionWrites } from './bugs/ended-session-writes.ts';
@@ -68,6 +69,7 @@ import { rootTrackedUnderTwoPaths } from './bugs/root-under-two-names.ts';
 import { sequenceNumberSticks } from './bugs/sequence-number-sticks.ts';
 import { sessionMovedUnchecked } from './bugs/session-moved-unchecked.ts';
 import { sessionOwnedByServer } from './bugs/session-owned-by-server.ts';
+import { setWatchesUnchecked } from './bugs/set-watches-unchecked.ts';
 import { snapshotNamedAfterFinalZxid } from './bugs/snapshot-named-at-end.ts';
 import { snapshotOverwritesSameZxid } from './bugs/snapshot-overwrites-its-like.ts';
 import { snapshotReadUncommitted } from './bugs/snapshot-read-uncommitted.ts';
@@ -158,6 +160,7 @@ import { zookeeper4799 } from './bugs/zookeeper-4799.ts';
 import { zookeeper4915 } from './bugs/zookeeper-4915.ts';
 import { zookeeper4921 } from './bugs/zookeeper-4921.ts';
 import { zookeeper4925 } from './bugs/zookeeper-4925.ts';
+import { zookeeper5091 } from './bugs/zookeeper-5091.ts';
 import { zookeeper5094 } from './bugs/zookeeper-5094.ts';
 import { findCustomMutation, isCustomMutation, customMutations } from './custom-mutations.ts';
 import type { Mutation } from './mutation.ts';
@@ -228,6 +231,9 @@ export const MUTATIONS: readonly Mutation[] = [
   zookeeper4655,
   zookeeper4799,
   zookeeper2590,
+  setWatchesUnchecked,
+  deleteContainerUnchecked,
+  zookeeper5091,
   zookeeper2623,
   zookeeper4306,
   throttledSetWatches,

@@ -4,24 +4,17 @@
  */
 
 import { assert } from '../base/assert.ts';
-import { MASTER_LINE } from '../base/master-line.ts';
+import { LAST_PATCH_BY_LINE, MASTER_LINE, NEWEST_LINE } from '../base/release-lines.ts';
 
-/** Patch number of the last release in each line. `master` follows all releases. */
-const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {
-  '3.0': 1,
-  '3.1': 2,
-  '3.2': 2,
-  '3.3': 6,
-  '3.4': 14,
-  '3.5': 10,
-  '3.6': 4,
-  '3.7': 2,
-  '3.8': 6,
-  '3.9': 5,
-};
+/** The newest release that Zablab knows, which is the default of maps, upgrades, and checks of a zoo.cfg. */
+export const NEWEST_RELEASE: string = lastReleaseOf(NEWEST_LINE);
 
-/** The newest release that Zablab knows, which is the default target of an upgrade. */
-export const NEWEST_RELEASE: string = '3.9.5';
+/** Returns a line's last known release. It ends the range of a bug that the line has never fixed. */
+export function lastReleaseOf(line: `3.${number}`): `3.${number}.${number}` {
+  const patch = LAST_PATCH_BY_LINE[line];
+  assert(patch !== undefined, `${line} is no line of ZooKeeper's releases`);
+  return `${line}.${patch}`;
+}
 
 /**
  * Returns the release whose bugs this one is assumed to have: `master` for its line, and the last known release of any

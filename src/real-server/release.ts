@@ -1,7 +1,7 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
 
 import { spawnSync } from 'node:child_process';
-import { MASTER_LINE } from '../base/master-line.ts';
+import { NEWEST_LINE } from '../base/release-lines.ts';
 import { isInReleases, isRelease, modeledRelease } from '../mutations/releases.ts';
 import { javaCommand } from './java-command.ts';
 import { SetupError } from './setup-error.ts';
@@ -59,7 +59,7 @@ export function parseVersionOutput(output: string, classPath: string): ZooKeeper
   const version = number + snapshot;
   if (!canRunAsRealServer(number)) {
     throw jarError(
-      `ZooKeeper ${version} isn't supported as a real server. Use a release from ${OLDEST_LINE} to ${MASTER_LINE}.`,
+      `ZooKeeper ${version} isn't supported as a real server. Use a release from ${OLDEST_LINE} to ${NEWEST_LINE}.`,
     );
   }
 

@@ -36,6 +36,11 @@ export function isMapText(text: string): boolean {
   return topLevelKeys(text).includes('outages');
 }
 
+/** Whether the text is a map that names no preset. */
+export function followsNewestRelease(text: string): boolean {
+  return isMapText(text) && !topLevelKeys(text).includes('preset');
+}
+
 /** The offset of a text's first key or brace, after any comments and document marker. */
 export function contentStart(text: string): number {
   return /^(?:\s|[#%].*|---)*/.exec(text)?.[0].length ?? 0;

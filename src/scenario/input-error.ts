@@ -1,6 +1,5 @@
 /** Error for invalid user input. The message says where the problem is, what's wrong, and what to do. */
 
-import { MASTER_LINE } from '../base/master-line.ts';
 import { formatPlace, type Place } from '../base/place.ts';
 import { closestMatch, nearestVersion, escapeControlChars } from '../base/text.ts';
 
@@ -66,9 +65,6 @@ const NAMES_MAX = 40;
  * ELEC-07: s9 doesn't mean s1.
  */
 export function nearestName(found: string, known: readonly string[]): string | null {
-  // That line's releases aren't listed, because they stand for `master`.
-  if (found === MASTER_LINE && known.includes('master')) return `${MASTER_LINE}.0`;
-
   const stem = /^(.*[a-z][_-]?)\d{1,2}$/.exec(found)?.[1];
   if (stem !== undefined && known.some((name) => name.replace(/\d{1,2}$/, '') === stem)) return null;
   return known.find((name) => name.endsWith(`-${found}`)) ?? nearestVersion(found, known) ?? closestMatch(found, known);

@@ -10,6 +10,7 @@ import type { DataDirectory } from '../datadir/directory.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
 import { serverAt } from '../ensemble/views.ts';
+import { NEWEST_RELEASE } from '../mutations/releases.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { describeLeaveReason } from '../text/narration/left-role.ts';
@@ -196,7 +197,7 @@ export function ensembleSection(servers: readonly ServerWithDirectory[]) {
  */
 export function inferRelease(servers: readonly Pick<ServerWithDirectory, 'directory'>[]): string {
   const snapshots = servers.flatMap(({ directory }) => directory.snapshots);
-  if (snapshots.some(({ lastZxid }) => lastZxid !== null)) return '3.9.5';
+  if (snapshots.some(({ lastZxid }) => lastZxid !== null)) return NEWEST_RELEASE;
 
   const hasDigests = servers.some(({ directory }) =>
     directory.logs.some(({ txns }) => txns.some(({ digest }) => digest !== '')),

@@ -32,7 +32,7 @@ export const ZOO_CFG_SETTING_TEXT = {
   dataLogDir: { does: 'log directory reported by `conf` (default: dataDir)', default: '' },
   maxClientCnxns: { does: 'maximum connections per client address, or 0 for no limit', default: '60' },
   'autopurge.purgeInterval': {
-    does: 'hours between purges of old snapshots and logs, or 0 to disable purging; the master branch also accepts a duration such as 30m',
+    does: 'hours between purges of old snapshots and logs, or 0 to disable purging; 3.10 also accepts a duration such as 30m',
     default: '0',
   },
   'autopurge.snapRetainCount': { does: 'number of snapshots that a purge keeps (at least 3)', default: '3' },
@@ -172,7 +172,7 @@ export const SYSTEM_PROPERTY_TEXT = {
     default: '',
   },
   'zookeeper.admin.enableServer': {
-    does: 'whether the AdminServer is enabled; with the preset master, the default is false',
+    does: 'whether the AdminServer is enabled; with the preset 3.10.0 or master, the default is false',
     default: 'true',
   },
   'zookeeper.enforceQuota': { does: 'whether writes that exceed a hard quota are rejected', default: 'false' },
@@ -212,7 +212,7 @@ export const SYSTEM_PROPERTY_TEXT = {
   'zookeeper.superUser': { does: 'SASL user who bypasses all ACLs', default: '' },
   'zookeeper.superUser.*': { does: 'more such users', default: '' },
   'zookeeper.fips-mode': {
-    does: 'whether the preset master refuses DIGEST-MD5; other presets always accept it',
+    does: 'whether presets from 3.9.6 to master refuse DIGEST-MD5; other presets always accept it',
     default: 'true',
   },
   'zookeeper.SASLAuthenticationProvider.superPassword': {
@@ -224,7 +224,7 @@ export const SYSTEM_PROPERTY_TEXT = {
     default: '',
   },
   'zookeeper.serverCnxnFactory': {
-    does: 'connection factory; all behave the same here, but a real server needs NettyServerCnxnFactory for TLS',
+    does: 'connection factory; all behave the same here, but real TLS needs NettyServerCnxnFactory, which 3.10 picks by itself for a secure port',
     default: '',
   },
   'zookeeper.client.portUnification': { does: 'whether clientPort also accepts TLS', default: 'false' },

@@ -30,6 +30,7 @@ const ZKCLI_COMMANDS: readonly Usage[] = [
   ['connect [server[:port]]', 'Close the session, and open a new one'],
   ['close', 'End the session, which deletes its ephemeral znodes'],
   ['quit', 'The same as close'],
+  ['exit', 'The same as close'],
 ];
 
 const OWN_REQUESTS: readonly Usage[] = [

@@ -10,7 +10,7 @@ import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { decodeLeniently } from '../scenario/share/decode-text.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
-import { chooseRelease, hasReconfig, ignoresKey } from './judged-release.ts';
+import { chooseRelease, hasReconfig, ignoresKey, picksNettyForSecurePort } from './judged-release.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
 import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
@@ -144,7 +144,7 @@ function checkZooCfg(
   );
   const warnings = [...unknownKeys, ...problems.map((problem) => `${name}: warning: ${problem}`)];
   const members = lacksMembers ? [`the members (${dynamic} isn't here, so put a copy next to the zoo.cfg)`] : [];
-  const unchecked = [...members, ...findUncheckedSettings(values), ...alsoUnchecked];
+  const unchecked = [...members, ...findUncheckedSettings(values, target.release), ...alsoUnchecked];
   if (unchecked.length === 0) return { name, outcome: 'starts', verdict: 'starts', warnings };
   return {
     name,
@@ -160,8 +160,12 @@ const BUILT_IN_CLASS =
   /^org\.apache\.zookeeper\.(?:server\.(?:Netty|NIO)ServerCnxnFactory|server\.auth\.(?:SASL|X509|Digest|IP)AuthenticationProvider|metrics\.(?:prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider)$/;
 
 /** Finds the settings that depend on something else on the server: a file, a class, or an option of the JVM. */
-function findUncheckedSettings(values: ReadonlyMap<string, string>): string[] {
-  const lacksNetty = values.has('secureClientPort') && values.get('serverCnxnFactory')?.includes('Netty') !== true;
+function findUncheckedSettings(values: ReadonlyMap<string, string>, release: string): string[] {
+  const hasSecurePort =
+    values.has('secureClientPort') ||
+    [...values].some(([key, value]) => key.startsWith('server.') && /;.*;./.test(value));
+  const hasNetty = values.get('serverCnxnFactory')?.includes('Netty') ?? picksNettyForSecurePort(release);
+  const lacksNetty = hasSecurePort && !hasNetty;
   return [
     ...[...values].flatMap(([key, value]) => {
       if (FILE_KEY.test(key)) return `the file in ${key}`;

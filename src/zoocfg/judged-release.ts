@@ -17,6 +17,26 @@ export function hasReconfig(release: string): boolean {
   return isInReleases('3.5.0-master', release);
 }
 
+/** Whether a `server.N` line may end in a TLS port (ZOOKEEPER-4276). */
+export function hasSecurePortInLine(release: string): boolean {
+  return isInReleases('3.10.0-master', release);
+}
+
+/** Whether the secure port gets Netty unless a class is named (ZOOKEEPER-4835). Port unification still doesn't. */
+export function picksNettyForSecurePort(release: string): boolean {
+  return isInReleases('3.10.0-master', release);
+}
+
+/** Whether the AdminServer starts only on request (ZOOKEEPER-5050). */
+export function hasAdminServerOff(release: string): boolean {
+  return isInReleases('3.10.0-master', release);
+}
+
+/** Whether the purge interval may have a unit, and is kept as 32-bit milliseconds (ZOOKEEPER-4829). */
+export function hasPurgeIntervalInMs(release: string): boolean {
+  return isInReleases('3.10.0-master', release);
+}
+
 const SASL_RELEASES = '3.4.10-3.4.14, 3.5.4-master';
 
 /** The keys that QuorumPeerConfig hasn't always read. Other releases take any value for them. */

@@ -112,7 +112,7 @@ function readMembersOfFile({ text, readFile }: ConfigFile): MembersText {
 
     // Only 3.4 accepts a blank at the end of a line.
     const lines = listed.map(({ key, value }) => ({ key, value: value.trim() }));
-    return readMembers(lines, { standaloneEnabled: false, mayHaveOthers: true });
+    return readMembers(lines, { standaloneEnabled: false, mayHaveOthers: true, mayHaveSecurePort: true });
   } catch (error) {
     if (error instanceof ConfigError) return { servers: [], groups: [] };
     throw error;

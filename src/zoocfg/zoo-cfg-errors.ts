@@ -17,7 +17,7 @@ import { isVoter } from '../zookeeper/server/config/config-text.ts';
 import { loadProperties, type Property } from '../zookeeper/server/config/java-properties.ts';
 import { readMembers, type MembersText } from '../zookeeper/server/config/members-text.ts';
 import type { ServerLine } from '../zookeeper/server/config/server-line.ts';
-import { chooseRelease, hasReconfig, ignoresKey } from './judged-release.ts';
+import { chooseRelease, hasPurgeIntervalInMs, hasReconfig, hasSecurePortInLine, ignoresKey } from './judged-release.ts';
 import { countStaticVoters } from './static-members.ts';
 
 type Check = (value: string, key: string) => void;
@@ -66,7 +66,7 @@ function pairKeysWithCheck(keys: readonly string[], check: Check): [string, Chec
 }
 
 /**
- * Parses a time interval as Time.parseTimeInterval does. Master uses it for the purge interval; releases up to 3.9
+ * Parses a time interval as Time.parseTimeInterval does. 3.10 uses it for the purge interval; releases up to 3.9
  * accept only whole hours.
  */
 const checkTimeInterval: Check = (value) => {
@@ -88,7 +88,7 @@ const checkEarlyBoolean: Check = (value, key) => {
 
 function checkOf(key: string, release: string): Check | undefined {
   const check = CHECKS.get(key);
-  if (key === PURGE_INTERVAL && isInReleases('master', release)) return checkTimeInterval;
+  if (key === PURGE_INTERVAL && hasPurgeIntervalInMs(release)) return checkTimeInterval;
   if (check === checkElectionAlg && !isInReleases('3.6.0-master', release)) return checkInt32;
   if (check === checkBoolean && !isInReleases('3.7.0-master', release)) return checkEarlyBoolean;
   return check;
@@ -133,9 +133,11 @@ export function findStartupError(
     const members = readMembers(dynamic === undefined ? properties : dynamicProperties(dynamic, readFile), {
       standaloneEnabled,
       mayHaveOthers: dynamic === undefined,
+      mayHaveSecurePort: hasSecurePortInLine(release),
     });
 
-    checkClientPort(members, values);
+    checkClientPort(members, values, 'client');
+    checkClientPort(members, values, 'secureClient');
     if (!standaloneEnabled || members.servers.filter(isVoter).length > 1) checkLimits(values);
     return null;
   } catch (error) {
@@ -150,6 +152,9 @@ function hintOf({ message, at }: ConfigError, release: string): string {
   if (/\sserver\.\d+=/.test(value)) return `several servers stand on the line of ${key}`;
   if (key.startsWith('server.') && value.includes(';') && !hasReconfig(release)) {
     return `${key}: a client port after ";" needs 3.5 or later, so set clientPort instead`;
+  }
+  if (key.startsWith('server.') && /;.*;./.test(value) && !hasSecurePortInLine(release)) {
+    return `${key}: a TLS port after a second ";" needs 3.10 or later, so set secureClientPort instead`;
   }
   if (trimmed(value) !== value) return `a blank ends the line of ${key}`;
 
@@ -227,17 +232,22 @@ export function dynamicProperties(name: string, readFile: (name: string) => stri
   return properties;
 }
 
-/** QuorumPeerConfig.setupClientPort: the file is invalid if clientPort matches none of its servers. */
-function checkClientPort({ servers }: MembersText, values: Values): void {
-  const port = numberOf(values, 'clientPort', 0);
-  const host = values.get('clientPortAddress') ?? ANY_HOST;
+/**
+ * QuorumPeerConfig.setupClientPort and setupSecureClientPort: the file is invalid if that port matches none of its
+ * servers.
+ */
+function checkClientPort({ servers }: MembersText, values: Values, kind: 'client' | 'secureClient'): void {
+  const port = numberOf(values, `${kind}Port`, 0);
+  const namedHost = values.get(`${kind}PortAddress`);
+  const host = namedHost ?? ANY_HOST;
   const [first] = servers;
-  const fits = ({ client }: ServerLine): boolean =>
-    client === null || (client.port === port && (host === ANY_HOST || client.host === host));
+  const fits = ({ [kind]: address = null }: ServerLine): boolean =>
+    address === null || (address.port === port && (host === ANY_HOST || address.host === host));
   if (port === 0 || first === undefined || servers.some(fits)) return;
 
+  const name = kind === 'client' ? 'client address' : 'secure client address';
   throw new ConfigError(
-    `client address for this server (id = ${first.sid}) in static config file is ${values.has('clientPortAddress') ? '' : host}/${host}:${port} is different from client address found in dynamic file: /${first.client?.host}:${first.client?.port}`,
+    `${name} for this server (id = ${first.sid}) in static config file is ${namedHost === undefined ? host : ''}/${host}:${port} is different from ${name} found in dynamic file: /${first[kind]?.host}:${first[kind]?.port}`,
   );
 }
 

@@ -2,8 +2,9 @@
 
 import { isInReleases } from '../mutations/releases.ts';
 import { isTrue } from '../scenario/settings/setting-handlers.ts';
+import { parsePurgeIntervalMs } from '../scenario/settings/setting-table.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
-import { hasReconfig, ignoresKey } from './judged-release.ts';
+import { hasAdminServerOff, hasPurgeIntervalInMs, hasReconfig, ignoresKey } from './judged-release.ts';
 
 interface Member {
   readonly key: string;
@@ -11,6 +12,7 @@ interface Member {
   readonly quorum: string;
   readonly election: string;
   readonly client: string | undefined;
+  readonly secure: string | undefined;
 }
 
 type Values = ReadonlyMap<string, string>;
@@ -43,10 +45,10 @@ export function findZooCfgWarnings(
   ]);
 
   const members = [...values].flatMap(([key, value]): Member[] => {
-    const [, host, quorum = '', election = '', client] =
-      /^(\[[^\]]*\]|[^:]+):(\d+):(\d+)[^;]*(?:;(?:[^;]*:)?(\d+))?/.exec(value) ?? [];
+    const [, host, quorum = '', election = '', client, secure] =
+      /^(\[[^\]]*\]|[^:]+):(\d+):(\d+)[^;]*(?:;(?:[^;]*:)?(\d+)?)?(?:;(?:[^;]*:)?(\d+))?/.exec(value) ?? [];
     return key.startsWith('server.') && host !== undefined
-      ? [{ key, host: host.toLowerCase(), quorum, election, client }]
+      ? [{ key, host: host.toLowerCase(), quorum, election, client, secure }]
       : [];
   });
 
@@ -64,9 +66,27 @@ export function findZooCfgWarnings(
       ? []
       : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
     ...findPortClashes(values, mine, release),
-    ...sharedAddresses(hasOwnNetwork ? members.map((member) => ({ ...member, client: undefined })) : members),
+    ...sharedAddresses(
+      hasOwnNetwork ? members.map((member) => ({ ...member, client: undefined, secure: undefined })) : members,
+    ),
     ...unreachableHosts(members, release, sid),
     ...findWeightsWithoutServer(values),
+    ...findPurgeOverflow(values, release),
+  ];
+}
+
+const HOUR_MS = 3_600_000;
+
+/** QuorumPeerConfig: an interval of 597 hours or more wraps around, and a negative one turns purging off. */
+export function findPurgeOverflow(values: Values, release: string): string[] {
+  const value = values.get('autopurge.purgeInterval') ?? '0';
+  const wantedMs = parsePurgeIntervalMs(value) ?? 0;
+  const keptMs = wantedMs | 0;
+  if (!hasPurgeIntervalInMs(release) || wantedMs <= 0 || keptMs === wantedMs) return [];
+
+  const effect = keptMs <= 0 ? 'will never purge' : `will purge every ${(keptMs / HOUR_MS).toFixed(1)} hours`;
+  return [
+    `autopurge.purgeInterval=${value} overflows in ${release}, so a real server ${effect}. Use 596 hours or less.`,
   ];
 }
 
@@ -91,12 +111,11 @@ export function findWeightsWithoutServer(values: Values): string[] {
  */
 function findPortClashes(values: Values, members: readonly Member[], release: string): string[] {
   const enabled = values.get('admin.enableServer');
-  const isMaster = isInReleases('master', release);
-  const hasAdmin = isMaster ? isTrue(enabled ?? '') : enabled !== 'false' && hasReconfig(release);
+  const hasAdmin = hasAdminServerOff(release) ? isTrue(enabled ?? '') : enabled !== 'false' && hasReconfig(release);
   const clashesOf = (member?: Member): string[] => {
     const ports = [
       ['the client port', member?.client ?? values.get('clientPort')],
-      ['the secure client port', values.get('secureClientPort')],
+      ['the secure client port', member?.secure ?? values.get('secureClientPort')],
       ['the quorum port', member?.quorum],
       ['the election port', member?.election],
       ["the AdminServer's port", hasAdmin ? (values.get('admin.serverPort') ?? '8080') : undefined],
@@ -120,11 +139,10 @@ function findPortClashes(values: Values, members: readonly Member[], release: st
 
 function sharedAddresses(members: readonly Member[]): string[] {
   const hostOf = ({ host }: Member): string => (host === 'localhost' ? '127.0.0.1' : host);
+  const portsOf = ({ quorum, election, client, secure }: Member) => [quorum, election, client, secure];
   return members.flatMap((one, i) => {
     const portOf = (other: Member): string | undefined =>
-      [one.quorum, one.election, one.client].find(
-        (port) => port !== undefined && port !== '0' && [other.quorum, other.election, other.client].includes(port),
-      );
+      portsOf(one).find((port) => port !== undefined && port !== '0' && portsOf(other).includes(port));
     const other = members.slice(0, i).find((each) => hostOf(each) === hostOf(one) && portOf(each) !== undefined);
     return other === undefined
       ? []

@@ -83,8 +83,8 @@ suite('browser', findChromium(), (chromium) => {
       const site = `http://127.0.0.1:${(other.address() as AddressInfo).port}/zablab/`;
       const page = await bench.open('#docs=tutorial');
       const box = page.getByRole('searchbox', { name: 'Search the docs' });
-      await box.fill('3.9.7');
-      await page.getByText('so it assumes the bugs of 3.9.5').waitFor();
+      await box.fill('3.9.9');
+      await page.getByText('so it assumes the bugs of 3.9.7').waitFor();
       await box.fill(`${site}#s=basics/first-steps&seed=1&e=100`);
       await box.press('Enter');
       await titled(page, 'First steps').waitFor();

@@ -69,7 +69,7 @@ const ANSWERS: readonly (readonly [line: string, code: number, answer: RegExp])[
   ['report ZOOKEEPER-2332 --no-onset --out NEW', 0, /^A server can't restart/],
   ['explore models/one-write --states 20', 0, /^Search incomplete/],
   ['releases 3.8.0 3.9.4', 0, /^Of the modeled bugs, upgrading from 3.8.0 to 3.9.4 fixes/],
-  ['releases', 0, /^Zablab models \d+ bugs in 3\.9\.5 that can lose data/],
+  ['releases', 0, /^Zablab models \d+ bugs in 3\.10\.0 that can lose data/],
   ['releases 3.8.0', 0, /^Zablab models \d+ bugs in 3\.8\.0 that can lose data/],
   ['inspect test/kept/serve-data', 0, /^Next start .* s3 becomes the leader/],
   ['facts', 0, /^[\d,]+ behaviors/],

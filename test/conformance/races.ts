@@ -1,11 +1,15 @@
 // Cases in which threads of the real server race, so that its answers vary. The recording holds one variant; this file
 // lists the others.
 
+import { pendingAclIgnored } from '../../src/mutations/bugs/pending-acl-ignored.ts';
+import { isInReleases } from '../../src/mutations/releases.ts';
 import type { Transcript } from './recordings.ts';
 
 interface Race {
   readonly subject: string;
   readonly case: string;
+  /** The releases that have the race, if not all do. */
+  readonly versions?: string;
   /** Returns the alternative form of a recorded line. Most lines stay the same. */
   readonly otherwise: (line: string) => string;
 }
@@ -15,6 +19,7 @@ const RACES: readonly Race[] = [
     // PrepRequestProcessor reads the ACL list of the tree, which FinalRequestProcessor may already have changed.
     subject: 'permissions',
     case: 'a create behind a setACL is checked by the list of before [VAL-16]',
+    versions: pendingAclIgnored.versions,
     otherwise: (line) =>
       line
         .replace(
@@ -35,7 +40,17 @@ const RACES: readonly Race[] = [
 ];
 
 /** Returns every transcript that the real server may produce for a case. The recorded one comes first. */
-export function possibleTranscripts(subject: string, name: string, recorded: Transcript): readonly Transcript[] {
-  const races = RACES.filter((race) => race.subject === subject && race.case === name);
+export function possibleTranscripts(
+  release: string,
+  subject: string,
+  name: string,
+  recorded: Transcript,
+): readonly Transcript[] {
+  const races = RACES.filter(
+    (race) =>
+      race.subject === subject &&
+      race.case === name &&
+      (race.versions === undefined || isInReleases(race.versions, release)),
+  );
   return [recorded, ...races.map(({ otherwise }) => recorded.map(otherwise))];
 }

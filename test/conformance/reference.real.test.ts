@@ -37,13 +37,18 @@ async function compareOrKeep({ setup, subject, one, stage }: Played): Promise<vo
   const transcript = textOf(await stage.transcript(one));
   const base = readRecordings(BASE_RELEASE, setup, subject.name).get(one.name) ?? [];
   // The other outcome of a race isn't a difference between releases.
-  const isAsBase = possibleTranscripts(subject.name, one.name, base).some((each) =>
+  const isAsBase = possibleTranscripts(release, subject.name, one.name, base).some((each) =>
     isDeepStrictEqual(each, transcript),
   );
   if (IS_RECORDING) received.set(keyOf(setup, subject, one.name), isAsBase ? base : transcript);
   else {
     expect(
-      possibleTranscripts(subject.name, one.name, readRecordings(release, setup, subject.name).get(one.name) ?? []),
+      possibleTranscripts(
+        release,
+        subject.name,
+        one.name,
+        readRecordings(release, setup, subject.name).get(one.name) ?? [],
+      ),
     ).toContainEqual(transcript);
   }
 }

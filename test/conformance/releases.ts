@@ -6,7 +6,7 @@ import { type Subject, subjectsOn } from './subjects.ts';
 /** Debian's release. It runs every script, and the other releases' recordings hold only what differs from it. */
 export const BASE_RELEASE = '3.8.0';
 
-export const RELEASES: readonly string[] = [BASE_RELEASE, '3.6.3', '3.9.4'];
+export const RELEASES: readonly string[] = [BASE_RELEASE, '3.6.3', '3.9.4', '3.10.0'];
 
 /** Subjects and scripts that send malformed requests, which no client library does. */
 const MALFORMED: readonly string[] = [
@@ -46,6 +46,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'ids belong to the connection [ACL-09, SESS-41]',
   ],
   '3.9.4': MALFORMED,
+  '3.10.0': MALFORMED,
 };
 
 /** Returns the subjects that `release` runs on a setup, each with only the scripts that it runs. */

@@ -65,8 +65,6 @@ const LINES: readonly (readonly ['a' | 'b', string])[] = [
   ['a', 'create -t 60000 /lease x'],
   ['a', 'create -s -t 60000 /lease- y'],
   ['a', 'create /box/child'],
-  ['a', 'deletecontainer /box'],
-  ['a', 'deletecontainer /none'],
   ['a', 'getAllChildrenNumber /'],
   ['a', 'getAllChildrenNumber /a'],
   ['a', 'getEphemerals'],

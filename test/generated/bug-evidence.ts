@@ -1,6 +1,6 @@
 import { mutationTitle, stripIssueId } from '../../src/cli/list/list.ts';
 import type { Mutation } from '../../src/mutations/mutation.ts';
-import { bugEvidenceOf, evidenceText, type BugEvidence } from '../../src/text/bugs/evidence.ts';
+import { bugEvidenceOf, evidenceText, type BugEvidence, ticketUrl } from '../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, BUG_CATEGORY_TEXT, RELEASE_TEXT } from '../../src/text/bugs/releases.ts';
 import { readVerdicts } from '../real/evidence/verdicts.ts';
 import { RELEASE_BUGS } from './bug-observations.ts';
@@ -16,7 +16,7 @@ function countSavedReproductions(): number {
 }
 
 function linkToTicket(text: string, ticket: string): string {
-  return `[${text}](https://issues.apache.org/jira/browse/${ticket})`;
+  return `[${text}](${ticketUrl(ticket)})`;
 }
 
 function rowOf(bug: Mutation): Row {
@@ -46,7 +46,7 @@ export function bugEvidencePage(): string {
   });
   const head = `# Bug evidence
 
-Zablab attributes ${RELEASE_BUGS.length} bugs to ZooKeeper's releases, and real servers have shown ${countBugs('reproduced')} of them. Another ${countBugs('upstream')} have tickets in ZooKeeper's issue tracker, and **${countBugs('model')} were seen only in the model.**
+Zablab attributes ${RELEASE_BUGS.length} bugs to ZooKeeper's releases, and real servers have shown ${countBugs('reproduced')} of them. Another ${countBugs('upstream')} have a ticket or an advisory from Apache, and **${countBugs('model')} were seen only in the model.**
 
 We [saved the output](reference/confirm.md#saved-verdicts) of the real run for ${countSavedReproductions()} of the reproduced bugs, and only noted the result for the rest. We didn't try any release before 3.6.
 

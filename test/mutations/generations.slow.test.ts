@@ -170,12 +170,12 @@ describe('a create pipelined behind a setACL [VAL-16]', () => {
       ok ? [] : [found ?? ''],
     );
 
-  test.each(['3.4.9', '3.8.0', 'master'])('%s checks it against the old ACL', (preset) => {
+  test.each(['3.4.9', '3.8.0', '3.9.6'])('%s checks it against the old ACL', (preset) => {
     expect(foundOf(preset)).toEqual([]);
   });
 
-  test('fixed checks it against the new ACL', () => {
-    expect(foundOf('fixed')).toEqual(['s1: missing; s2: missing; s3: missing']);
+  test.each(['3.8.8', '3.10.0', 'fixed'])('%s checks it against the new ACL', (preset) => {
+    expect(foundOf(preset)).toEqual(['s1: missing; s2: missing; s3: missing']);
   });
 });
 

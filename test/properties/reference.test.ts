@@ -576,6 +576,20 @@ test('I-REF: a reconnecting client must get the watch events it missed', () => {
   expect([restore(true), restore(false)]).toEqual(['not-exercised', 'untold']);
 });
 
+test.for([
+  ['nobody', [{ perms: 2, scheme: 'world', id: 'anyone' }], 'not-exercised'],
+  ['anyone', OPEN_ACL_UNSAFE, 'untold'],
+] as const)('I-REF: setWatches withholds an event of a znode that %s may read', ([, acl, verdict]) => {
+  const run = startRun('I-REF');
+  commitAll(run, createTxnBody('/a'), setData('/a', 1), { type: 'setACL', path: '/a', acl, version: 1 });
+  say(run, 1, { type: 'session-attached', session: SESSION, link: 1, how: 'reattached' });
+  say(run, 1, { type: 'watch-withheld', session: SESSION, event: 'NodeDataChanged', path: '/a', zxid: -1 });
+
+  const operation = { op: 'setWatches', relativeZxid: z(1, 1), data: ['/a'], exist: [], child: [] } as const;
+  say(run, 1, replied(z(1, 3), { session: SESSION, operation, result: { op: 'setWatches' } }));
+  expect(verdictOf(run, 'I-REF')).toBe(verdict);
+});
+
 test('I-DUR: a quorum has saved the epoch of an established leader', () => {
   const epochs = [2, 1, 2];
   const reader = readerOf({ durableEpoch: (node) => epochs[node] ?? 0 });

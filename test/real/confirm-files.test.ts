@@ -161,10 +161,10 @@ function prepareDirectory(version: string): string {
 }
 
 test('an unusable temporary directory ends the command after the finished rows, with one line', async () => {
-  const folder = prepareDirectory('3.10.0');
+  const folder = prepareDirectory('3.11.0');
   vi.stubEnv('TMPDIR', join(folder, 'missing'));
   const { code, out, err } = await zablab(['confirm', folder, '--jar', folder]);
-  expect(out).toMatch(/^ZooKeeper 3\.10\.0 .*\nInterrupted, with 1 file left[^]*REFUSED +a\.yaml/);
+  expect(out).toMatch(/^ZooKeeper 3\.11\.0 .*\nInterrupted, with 1 file left[^]*REFUSED +a\.yaml/);
   expect(err).toMatch(/assumes the bugs of master[^]*\nzablab: couldn't write the real server's files \(ENOENT.*\n$/);
   expect(code).toBe(2);
 });

@@ -26,8 +26,8 @@ test.for([
   ['3.6.3\n', '3.6.3', '3.6.3'],
   ['Picked up JAVA_TOOL_OPTIONS: -Xss1m\n3.9.4\n', '3.9.4', '3.9.4'],
   ['3.7.99\n', '3.7.99', '3.7.2'],
-  ['3.10.0\n', '3.10.0', 'master'],
-  ['3.10.0-SNAPSHOT\n', '3.10.0-SNAPSHOT', 'master'],
+  ['3.10.0\n', '3.10.0', '3.10.0'],
+  ['3.11.0-SNAPSHOT\n', '3.11.0-SNAPSHOT', 'master'],
 ])('the version %j is read', ([output = '', version, preset]) => {
   expect(parseVersionOutput(output, 'lib/*')).toEqual({ version, preset });
 });

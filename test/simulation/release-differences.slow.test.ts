@@ -68,7 +68,8 @@ test.for([
 ] as const)('a run that relies on the fix of %s says so', ([bug, text]) => {
   const scenario = parseScenario(text, 'test.yaml');
 
-  expect(remarksOf(scenario)).toEqual([expect.stringContaining(bug)]);
+  const release = ['ZOOKEEPER-4915', 'ZOOKEEPER-4743'].includes(bug) ? '3.9.7' : NEWEST_RELEASE;
+  expect(remarksOf(scenario)).toEqual([expect.stringMatching(`In ${release}, .*${bug}`)]);
   expect(seenByClients(scenario, [bug])).not.toEqual(seenByClients(scenario, []));
   expect(remarksOf(scenario, { mutations: [bug] })).toEqual([]);
   expect(remarksOf(scenario, { preset: NEWEST_RELEASE })).toEqual([]);

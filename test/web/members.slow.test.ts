@@ -236,8 +236,8 @@ test('enabling reconfig works for any scenario and leaves the rest of it unchang
 
 test('a server on an older release can be upgraded by a click, but only once', () => {
   const session = started(`preset: 3.8.0\n${TEXT}`);
-  choose(session, 's1', 'Upgrade to 3.9.5');
+  choose(session, 's1', 'Upgrade to 3.10.0');
   wait(session);
-  expect(stageOf(session).servers.map(({ preset }) => preset)).toEqual(['3.9.5', '3.8.0', '3.8.0', '3.8.0', '3.8.0']);
-  expect(() => choose(session, 's1', 'Upgrade to 3.9.5')).toThrow('has no');
+  expect(stageOf(session).servers.map(({ preset }) => preset)).toEqual(['3.10.0', '3.8.0', '3.8.0', '3.8.0', '3.8.0']);
+  expect(() => choose(session, 's1', 'Upgrade to 3.10.0')).toThrow('has no');
 });

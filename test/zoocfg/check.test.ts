@@ -160,7 +160,7 @@ test("containers at one address share a client port only on their host's network
   expect(saidWith('    network_mode: host\n')).toContain('both use 192.0.2.1:2181');
 });
 
-const RELEASES = ['3.4.6', '3.4.14', '3.5.10', '3.6.4', '3.7.0', '3.9.5', 'master'];
+const RELEASES = ['3.4.6', '3.4.14', '3.5.10', '3.6.4', '3.7.0', '3.9.7', '3.10.0'];
 const ENSEMBLE = 'dataDir=d\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nserver.1=a:2888:3888\nserver.2=b:2888:3888\n';
 
 // From each release's QuorumPeerConfig. The columns are RELEASES, and x marks a refusal.
@@ -169,6 +169,10 @@ test.for([
   ['server.3=c:2888:3888 ', '..xxxxx'],
   ['server.3=c:2888:3888;2181', 'xx.....'],
   ['server.3=c:2888:3888:observer;2181', 'xx.....'],
+  ['server.3=c:2888:3888;2181;2281', 'xxxxxx.'],
+  ['server.3=c:2888:3888;;c:2281', 'xxxxxx.'],
+  ['server.3=c:2888:3888;2181;tls', 'xxxxxxx'],
+  ['autopurge.purgeInterval=30m', 'xxxxxx.'],
   ['server.3=c:2888', 'xxxxxxx'],
   ['server.3=c:2888:70000', 'xxxxxxx'],
   ['server.3=c:2888\nelectionAlg=0', '..xxxxx'],
@@ -192,11 +196,37 @@ test.for([
   expect(checks.map(({ release }) => release)).toEqual(RELEASES);
 });
 
+const saidBy = (release: string, lines: string): string =>
+  said(checkConfigFile({ name: 'zoo.cfg', text: `${ENSEMBLE}${lines}\n`, readFile: () => null }, release));
+
+test.for([
+  ['3.10.0', 'secureClientPort=2281', /^starts$/],
+  ['3.9.7', 'secureClientPort=2281', /whether the JVM selects Netty/],
+  ['3.10.0', 'secureClientPort=2281\nserverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory', /Netty/],
+  ['3.10.0', 'server.3=c:2888:3888;2181;2281', /^starts$/],
+  ['3.9.7', 'server.3=c:2888:3888;2181;2281', /a TLS port after a second ";" needs 3\.10/],
+  ['3.10.0', 'server.3=c:2888:3888;2181;2181', /port 2181 is both the client port and the secure client port/],
+  ['3.10.0', 'secureClientPort=1\nserver.1=a:2888:3888;;2\nserver.2=b:2888:3888;;2', /^refused: secure client address/],
+  ['3.10.0', 'autopurge.purgeInterval=596', /^starts$/],
+  ['3.10.0', 'autopurge.purgeInterval=597', /^starts\n.* will never purge/],
+  ['3.10.0', 'autopurge.purgeInterval=30d', /^starts\n.* will never purge/],
+  ['3.10.0', 'autopurge.purgeInterval=1200', /^starts\n.* will purge every 7\.0 hours/],
+  ['3.9.7', 'autopurge.purgeInterval=720', /^starts$/],
+  ['3.10.0', 'multiRead.maxOps=10\nssl.client.keyStore.type=PEM', /^starts$/],
+] as const)('%s judges %j as %s', ([release, lines, expected]) => {
+  expect(saidBy(release, lines)).toMatch(expected);
+});
+
+test('serve warns about a purge interval that overflows, too', () => {
+  const { differences } = readZooCfg(`${ENSEMBLE}autopurge.purgeInterval=720\n`, 'zoo.cfg', [], () => null, '3.10.0');
+  expect(differences).toEqual([expect.stringContaining('will never purge')]);
+});
+
 test.for([
   ['3.4.14', null, '3.4.14', 'refused'],
   ['3.4', null, '3.4.14', 'refused'],
-  ['3.8-jre-17', null, '3.8.6', 'starts'],
-  ['latest', null, '3.9.5', 'starts'],
+  ['3.8-jre-17', null, '3.8.8', 'starts'],
+  ['latest', null, '3.10.0', 'starts'],
   ['3.9', '3.4.14', '3.4.14', 'refused'],
 ] as const)('the tag %s with the preset %s is judged as %s', ([tag, preset, release, outcome]) => {
   const text = composeOf(`zookeeper:${tag}`, { ZOO_SERVERS: 'server.1=a:2888:3888;2181 server.2=b:2888:3888;2181' });

@@ -3,7 +3,8 @@
  * to a run.
  */
 import { VERSION } from '../../src/base/version.ts';
-import { isMapText, scenarioKind } from '../../src/scenario/header.ts';
+import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
+import { followsNewestRelease, isMapText, scenarioKind } from '../../src/scenario/header.ts';
 import { showPage } from './navigate.ts';
 import { libraryScenarios, type LibraryScenario } from './scenarios.ts';
 
@@ -23,7 +24,7 @@ export async function experimentIdOf(text: string): Promise<string> {
   const { writeFragment } = await import('../../src/scenario/share/fragment.ts');
   const link = {
     scenario: { text },
-    choices: {},
+    choices: followsNewestRelease(text) ? { preset: NEWEST_RELEASE } : {},
     clicks: [],
     event: null,
     hash: null,
@@ -40,7 +41,10 @@ export async function readExperimentText(id: string): Promise<string | null> {
   if (!id.includes('=')) return builtInExperiments().find((each) => each.id === id)?.text ?? null;
   const { readFragment } = await import('../../src/scenario/share/read-fragment.ts');
   const read = await readFragment(`#${id}`);
-  return read !== null && !read.isChanged && 'text' in read.link.scenario ? read.link.scenario.text : null;
+  if (read === null || read.isChanged || !('text' in read.link.scenario)) return null;
+
+  const { withLinkedRelease } = await import('../../src/scenario/former/map-release.ts');
+  return withLinkedRelease(read.link.scenario.text, read.link.choices);
 }
 
 export async function openExperiment(text: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** Text of the What if? gallery and of an experiment's page. */
 import { MOD } from './modifier-key.ts';
 import { formatCount, joinFirstFew, joinWithAnd, pluralize } from '../../src/base/english.ts';
+import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 
 export const GALLERY_TEXT = {
   title: 'What if?',
@@ -98,7 +99,7 @@ function roughTime(seconds: number): string {
 }
 
 export const EXPERIMENT_TEMPLATE = `name: Does a shorter tick shorten an outage?
-preset: 3.9.5
+preset: ${NEWEST_RELEASE}
 vary:
   tick: [2s, 1s, 500ms]
 seeds: 1..5

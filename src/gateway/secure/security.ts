@@ -3,7 +3,7 @@
  * starting is only a warning here, as long as the ensemble is still useful without the feature.
  */
 
-import { modeledRelease } from '../../mutations/releases.ts';
+import { isInReleases, isRelease } from '../../mutations/releases.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { authProviderLine, requiresSasl, type SecureSettings } from '../../scenario/settings/security-settings.ts';
 import { isTrue, type RawSetting } from '../../scenario/settings/setting-handlers.ts';
@@ -60,10 +60,10 @@ export function readSaslConfig(
     const logins = readSaslLogins({ setting, section, superPassword, properties, readBeside }, warn);
     if (logins === null || logins === 'kerberos') return logins;
 
-    // ZOOKEEPER-5043, which came after 3.9.5.
-    if (modeledRelease(preset) === 'master' && isTrue(settings.get('fips-mode')?.value ?? 'true')) {
+    const refusesMd5InFipsMode = isRelease(preset) && isInReleases('3.9.6-master', preset); // ZOOKEEPER-5043
+    if (refusesMd5InFipsMode && isTrue(settings.get('fips-mode')?.value ?? 'true')) {
       warn(
-        'nobody can log in with SASL, because master refuses DIGEST-MD5 in FIPS mode, which is its default. Add fips-mode=false',
+        `nobody can log in with SASL, because ${preset} refuses DIGEST-MD5 in FIPS mode, which is its default. Add fips-mode=false`,
       );
       return 'fips-mode';
     }

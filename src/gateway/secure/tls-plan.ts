@@ -3,6 +3,7 @@
 import { isInReleases, isRelease } from '../../mutations/releases.ts';
 import { authProviderLine, type SecureSettings } from '../../scenario/settings/security-settings.ts';
 import { isTrue } from '../../scenario/settings/setting-handlers.ts';
+import { picksNettyForSecurePort } from '../../zoocfg/judged-release.ts';
 import type { ResolvedSettings } from '../../zoocfg/zoo-cfg-settings.ts';
 import type { RelativeFileReader } from './read-file.ts';
 
@@ -54,15 +55,17 @@ export function planTls(
 
   const clientAuth =
     (['want', 'none'] as const).find((each) => each === valueOf('ssl.clientAuth').toLowerCase()) ?? 'need';
-  if (valueOf('serverCnxnFactory') !== NETTY) warn(`a real server needs serverCnxnFactory=${NETTY} for TLS`);
+  const judged = isRelease(context.preset) ? context.preset : 'master';
+  const factory = valueOf('serverCnxnFactory');
+  const hasNetty = factory === '' ? !isUnified && picksNettyForSecurePort(judged) : factory === NETTY;
+  if (!hasNetty) warn(`a real server needs serverCnxnFactory=${NETTY} for TLS`);
   if (ports.length === 0 && clientAuth !== 'none' && server.authProviders?.includes('x509') !== true) {
     warn(
       `clients with a certificate will be disconnected because port unification has no provider for it. Add ${authProviderLine('x509')}`,
     );
   }
 
-  const isMaster = context.preset === 'master' || !isRelease(context.preset);
-  const isSince = (release: string): boolean => isMaster || isInReleases(`${release}-master`, context.preset);
+  const isSince = (release: string): boolean => isInReleases(`${release}-master`, judged);
   const types = ['ssl.keyStore', 'ssl.trustStore']
     .map((name) => `${valueOf(`${name}.type`)} ${valueOf(`${name}.location`)}`)
     .join(' ');
@@ -84,7 +87,7 @@ export function planTls(
     isOnly: ports.length > 0 && !context.hasPlainPort,
     isUnified,
     clientAuth,
-    versions: enabledTlsVersions(valueOf, isMaster ? null : isSince('3.9.2'), warn),
+    versions: enabledTlsVersions(valueOf, isSince('3.9.6') ? null : isSince('3.9.2'), warn),
     verifiesClientHost:
       isSince('3.9.4') &&
       isTrue(valueOf('ssl.clientHostnameVerification')) &&
@@ -117,7 +120,7 @@ function assignSecurePorts(value: string, { linePorts, taken }: TlsContext, warn
 
 /**
  * A release speaks one version by default: TLS 1.3 since 3.9.2, and 1.2 before. An older one also needs ssl.protocol
- * for 1.3 (TLS-04). The master branch, for which `defaultsTo13` is null, speaks both.
+ * for 1.3 (TLS-04). From 3.9.6, for which `defaultsTo13` is null, it speaks both (ZOOKEEPER-4912).
  */
 function enabledTlsVersions(
   valueOf: (name: string) => string,

@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * A fuzzy snapshot may contain a child that its parent does not list. Since the fix of ZOOKEEPER-4846, the replay of
@@ -11,6 +12,6 @@ export const childLostOnReplay = {
   edits: [{ layer: 'server', set: 'existingChildRejoinsParent', to: false }],
   properties: ['I-TREE', 'I-LIN'],
   harm: 'wrong-answers',
-  versions: '3.8.5-3.8.6, 3.9.4-master',
+  versions: `3.8.5-${lastReleaseOf('3.8')}, 3.9.4-master`,
   difficulty: 2,
 } as const satisfies Mutation;

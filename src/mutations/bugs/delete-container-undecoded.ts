@@ -13,4 +13,5 @@ export const deleteContainerUndecoded = {
   harm: 'small',
   versions: '3.5.1-3.8.6',
   difficulty: 1,
+  beside: ['delete-container-unchecked'],
 } as const satisfies Mutation;

@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * The leader decodes a reconfig request before it assigns a zxid. An undecodable request continues without a
@@ -12,6 +13,6 @@ export const reconfigWithoutHeader = {
   edits: [{ layer: 'server', set: 'undecodableReconfigIsTxn', to: false }],
   properties: [],
   harm: 'small',
-  versions: '3.5.0-3.8.6',
+  versions: `3.5.0-${lastReleaseOf('3.8')}`,
   difficulty: 1,
 } as const satisfies Mutation;

@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * A learner logged the synchronized transactions at NEWLEADER, but its CommitProcessor applied them only after
@@ -12,6 +13,6 @@ export const zookeeper3023 = {
   edits: [{ layer: 'zab', set: 'appliesSyncedBeforeAck', to: false }],
   properties: ['I-CODE'],
   harm: 'wrong-answers',
-  versions: '3.4.10-3.4.14, 3.5.3-3.8.6, 3.9.0-3.9.2',
+  versions: `3.4.10-3.4.14, 3.5.3-${lastReleaseOf('3.8')}, 3.9.0-3.9.2`,
   difficulty: 1,
 } as const satisfies Mutation;

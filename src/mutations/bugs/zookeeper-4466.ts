@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * A connection has only one watch mode per path, the last one set. A getData watch on the path of a persistent watch
@@ -12,6 +13,6 @@ export const zookeeper4466 = {
   edits: [{ layer: 'server', set: 'watchModes', to: 'last-set' }],
   properties: ['I-WLOST'],
   harm: 'wrong-answers',
-  versions: '3.6.0-3.8.6',
+  versions: `3.6.0-${lastReleaseOf('3.8')}`,
   difficulty: 1,
 } as const satisfies Mutation;

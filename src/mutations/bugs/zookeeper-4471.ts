@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * removeWatches and checkWatches of type Data or Children affect every watch in that table, including half of a
@@ -11,6 +12,6 @@ export const zookeeper4471 = {
   edits: [{ layer: 'server', set: 'watcherTypes', to: 'by-table' }],
   properties: [],
   harm: 'wrong-answers',
-  versions: '3.6.0-3.8.6',
+  versions: `3.6.0-${lastReleaseOf('3.8')}`,
   difficulty: 1,
 } as const satisfies Mutation;

@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * A recursive watch receives NodeChildrenChanged events for znodes below its path if the same client has a standard
@@ -11,6 +12,6 @@ export const zookeeper4475 = {
   edits: [{ layer: 'client', set: 'recursiveHearsOfChildren', to: true }],
   properties: [],
   harm: 'small',
-  versions: '3.6.0-3.8.6',
+  versions: `3.6.0-${lastReleaseOf('3.8')}`,
   difficulty: 1,
 } as const satisfies Mutation;

@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /** The header of a watch event contains -1 instead of the zxid of the transaction that fired it. Fixed in 3.9.0. */
 export const zookeeper4655 = {
@@ -8,6 +9,6 @@ export const zookeeper4655 = {
   edits: [{ layer: 'server', set: 'eventCarriesZxid', to: false }],
   properties: [],
   harm: 'small',
-  versions: '3.3.0-3.8.6',
+  versions: `3.3.0-${lastReleaseOf('3.8')}`,
   difficulty: 1,
 } as const satisfies Mutation;

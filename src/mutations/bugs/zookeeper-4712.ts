@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * Learner.shutdown called a different overload of shutdown than the server classes override. The SyncThread was
@@ -12,6 +13,6 @@ export const zookeeper4712 = {
   edits: [{ plan: 'learnerShutdownPlan', remove: 'drain-sync' }],
   properties: ['I-LOG'],
   harm: 'wrong-answers',
-  versions: '3.5.10, 3.6.3-3.8.6, 3.9.0-3.9.2',
+  versions: `3.5.10, 3.6.3-${lastReleaseOf('3.8')}, 3.9.0-3.9.2`,
   difficulty: 3,
 } as const satisfies Mutation;

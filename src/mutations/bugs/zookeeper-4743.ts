@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /** After 2^32 - 1 changes a znode has version -1. A client cannot require that version, because -1 means any version. */
 export const zookeeper4743 = {
@@ -8,6 +9,6 @@ export const zookeeper4743 = {
   edits: [{ layer: 'server', set: 'skipsVersionMinusOne', to: false }],
   properties: [],
   harm: 'small',
-  versions: '3.0.0-3.9.5',
+  versions: `3.0.0-${lastReleaseOf('3.9')}`,
   difficulty: 1,
 } as const satisfies Mutation;

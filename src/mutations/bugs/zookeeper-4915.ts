@@ -1,4 +1,5 @@
 import type { Mutation } from '../mutation.ts';
+import { lastReleaseOf } from '../releases.ts';
 
 /**
  * A container that never had a child is never deleted unless the configuration sets a limit. On master the default
@@ -11,6 +12,6 @@ export const zookeeper4915 = {
   edits: [{ layer: 'server', set: 'containerMaxNeverUsedIntervalMs', to: 0 }],
   properties: [],
   harm: 'small',
-  versions: '3.5.1-3.9.5',
+  versions: `3.5.1-${lastReleaseOf('3.9')}`,
   difficulty: 1,
 } as const satisfies Mutation;

@@ -9,7 +9,7 @@ import { isZnodeHoldingRecipe, recipeResultPath } from '../ghost/recipe-ghost.ts
 import type { PropertyMemory } from '../memory.ts';
 import { beginRecipeCall, isRecipe, withReply, type RecipeCall } from '../reference/recipes.ts';
 import { maxHealthyLatencyUs } from './client-failures.ts';
-import { canSettingsCauseTimeouts } from './recent-faults.ts';
+import { canSettingsCauseTimeouts, mayCloseConnection } from './recent-faults.ts';
 import { changesRoles, findServingLeader, ROLE_CHANGE_NOTES, settlingUs } from './settling.ts';
 
 export interface FreshSession {
@@ -202,7 +202,7 @@ function learnSession(
 /** Whether the client gives up its connection, or sends a request that makes the server close it (PIPE-07). */
 function endsFreshSession(note: EventNote): boolean {
   if (note.type === 'client-state') return note.why !== 'established';
-  if (note.type === 'client-invoked') return note.operation.op === 'closeSession' || note.operation.op === 'check';
+  if (note.type === 'client-invoked') return note.operation.op === 'closeSession' || mayCloseConnection(note.operation);
   if (note.type === 'client-returned') return note.error === 'UNIMPLEMENTED';
   return note.type === 'client-attempt-failed' || note.type === 'node-down';
 }

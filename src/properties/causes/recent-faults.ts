@@ -90,10 +90,10 @@ export interface ClientFaultHistory {
    */
   readonly provokedAt: number;
   /**
-   * Its last call of `check` outside a multi, until that returns. A call that waits for a connection provokes that
-   * connection's server.
+   * Its last call on which servers may close the connection, until that returns. A call that waits for a connection
+   * provokes that connection's server.
    */
-  readonly pendingCheck: number | null;
+  readonly provokingCall: number | null;
   /** When the client last got a reply or a connection. */
   readonly heardAt: number;
   /** The zxid of the handle's last reply that had one. */
@@ -166,7 +166,7 @@ const NEW_CLIENT: ClientFaultHistory = {
   hasSession: false,
   isReadOnly: false,
   provokedAt: NEVER,
-  pendingCheck: null,
+  provokingCall: null,
   heardAt: NEVER,
   seenZxid: 0,
   timeoutMs: Infinity,
@@ -410,21 +410,25 @@ function recordClientNote(
   else if (note.type === 'client-invoked' && note.operation.op === 'auth' && !isAuthAccepted(note.operation)) {
     past.clients[node] = { ...client, hasBadAuth: true };
   } else if (note.type === 'node-down') past.clients[node] = NEW_CLIENT;
-  // Servers close the connection on a `check` outside a multi, and after refusing an operation that they don't know
-  // (PIPE-07).
-  else if (note.type === 'client-invoked' && note.operation.op === 'check') {
-    past.clients[node] = { ...client, provokedAt: at, pendingCheck: note.call };
+  else if (note.type === 'client-invoked' && mayCloseConnection(note.operation)) {
+    past.clients[node] = { ...client, provokedAt: at, provokingCall: note.call };
   } else if (note.type === 'client-returned') past.clients[node] = applyReturn(client, note, at);
 }
 
+/** Whether servers may close the connection on this call: a check outside a multi, or deleteContainer (PIPE-07, OP-20). */
+export function mayCloseConnection({ op }: NoteOf<'client-invoked'>['operation']): boolean {
+  return op === 'check' || op === 'deleteContainer';
+}
+
+/** Servers also close the connection after refusing an operation that they don't know (PIPE-07). */
 function applyReturn(
   client: ClientFaultHistory,
   { call, zxid, error }: NoteOf<'client-returned'>,
   at: number,
 ): ClientFaultHistory {
-  const pendingCheck = call === client.pendingCheck ? null : client.pendingCheck;
-  if (zxid !== -1) return { ...client, pendingCheck, heardAt: at, seenZxid: zxid > 0 ? zxid : client.seenZxid };
-  return { ...client, pendingCheck, provokedAt: error === 'UNIMPLEMENTED' ? at : client.provokedAt };
+  const provokingCall = call === client.provokingCall ? null : client.provokingCall;
+  if (zxid !== -1) return { ...client, provokingCall, heardAt: at, seenZxid: zxid > 0 ? zxid : client.seenZxid };
+  return { ...client, provokingCall, provokedAt: error === 'UNIMPLEMENTED' ? at : client.provokedAt };
 }
 
 function isAuthAccepted({ scheme, auth }: Extract<Operation, { op: 'auth' }>): boolean {
@@ -440,7 +444,7 @@ function applyClientStateChange(
   if (state !== 'CONNECTED') return { ...client, waitingAt: state === 'CONNECTING' ? at : Infinity, isReadOnly: false };
 
   const isReadOnly = why === 'established-read-only';
-  const provokedAt = client.pendingCheck === null ? client.provokedAt : at;
+  const provokedAt = client.provokingCall === null ? client.provokedAt : at;
   return {
     ...client,
     provokedAt,

@@ -93,6 +93,7 @@ function addExpectedEvent(
     seen: -1,
     armed: true,
     needsRestoring: false,
+    isWithheldAtRestore: false,
   });
 }
 

@@ -295,9 +295,14 @@ function handle(client: ClientWatches, event: ServerWatchEvent): void {
 }
 
 /** A withheld event (WATCH-23) consumes the server's watch, and the client does not know. */
-function handleOneShot(client: ClientWatches, watch: TrackedWatch, { type }: ServerWatchEvent): void {
-  if (type === 'watch-fired') watch.fired = true;
-  else disarmWatch(client, watch);
+function handleOneShot(client: ClientWatches, watch: TrackedWatch, { type, zxid }: ServerWatchEvent): void {
+  if (type === 'watch-fired') {
+    watch.fired = true;
+    return;
+  }
+
+  disarmWatch(client, watch);
+  if (zxid === -1) watch.isWithheldAtRestore = true;
 }
 
 function handlePersistent(client: ClientWatches, event: ServerWatchEvent): void {
@@ -311,7 +316,8 @@ function onRearmed(watches: WatchGhost, ghost: GhostState, { session, zxid }: No
   const client = watches.clients.get(node);
   if (client === undefined) return;
   for (const watch of client.watches.values()) {
-    if (!watch.armed && !isPersistentWatch(watch)) rearm(watches, ghost, node, watch, zxid);
+    if (watch.armed || watch.isWithheldAtRestore || isPersistentWatch(watch)) continue;
+    rearm(watches, ghost, node, watch, zxid);
   }
 }
 
@@ -377,7 +383,11 @@ function onState(
   node: number,
 ): void {
   if (state === 'CLOSED' || why === 'opened') return unregisterClientWatches(watches, node);
-  for (const watch of client.watches.values()) watch.fired = false;
+  for (const watch of client.watches.values()) {
+    watch.fired = false;
+    // A server may handle setWatches before its client learns that it's connected.
+    if (state === 'CONNECTING') watch.isWithheldAtRestore = false;
+  }
   client.hasNewConnection = true;
   disarmPersistentWatches(client);
 }

@@ -47,6 +47,8 @@ export interface TrackedWatch {
   armed: boolean;
   /** Whether it's a persistent watch that the client has yet to set again on its new connection. */
   needsRestoring: boolean;
+  /** Whether setWatches withheld its event, so that the server hasn't registered it for this connection (WATCH-23). */
+  isWithheldAtRestore: boolean;
 }
 
 export interface ClientWatches {
@@ -147,6 +149,7 @@ export function registerWatch(
     seen: -1,
     armed: true,
     needsRestoring: false,
+    isWithheldAtRestore: false,
   };
 
   client.watches.set(key, watch);

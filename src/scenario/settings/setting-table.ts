@@ -81,12 +81,16 @@ function sessionTimeout(field: 'minSessionTimeoutMs' | 'maxSessionTimeoutMs'): S
 
 /** Purge interval: a number of hours, or a time with a unit. Zero or less disables purging (CFG-16). */
 function purgeInterval({ zoo }: SettingsDraft, value: string): void {
-  const [, number = '', unit = 'h'] = /^(-?\d+)(ms|s|m|h|d)?$/.exec(value.toLowerCase()) ?? [];
-  if (number === '') throw new InvalidSettingError('hours, or a time such as 30m');
-  zoo.purgeIntervalMs = Math.max(
-    0,
-    Number(number) * ({ ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit] ?? 0),
-  );
+  const ms = parsePurgeIntervalMs(value);
+  if (ms === null) throw new InvalidSettingError('hours, or a time such as 30m');
+  zoo.purgeIntervalMs = Math.max(0, ms);
+}
+
+/** Returns null for an invalid value. */
+export function parsePurgeIntervalMs(value: string): number | null {
+  const [, number, unit = 'h'] = /^([+-]?\d+)(ms|s|m|h|d)?$/.exec(value.toLowerCase()) ?? [];
+  const unitMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit];
+  return number === undefined || unitMs === undefined ? null : Number(number) * unitMs;
 }
 
 /** CFG-26: a value above 1 selects the default. */
@@ -291,6 +295,8 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('audit.impl.class', ignoredSetting('there is no audit log')),
   setting('largeRequestMaxBytes', ignoredSetting("the memory used by requests isn't modeled")),
   setting('largeRequestThreshold', ignoredSetting("the memory used by requests isn't modeled")),
+  setting('multiRead.maxOps', ignoredSetting("a multiRead's size isn't limited here")),
+  setting('multiRead.maxResponseBytes', ignoredSetting("a multiRead's size isn't limited here")),
   row(
     'outstandingHandshake.limit',
     'zookeeper.netty.server.outstandingHandshake.limit',
@@ -374,6 +380,8 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('ssl.clientAuth', securitySettingHandler(clientAuth)),
   ...storeRows('ssl.keyStore'),
   ...storeRows('ssl.trustStore'),
+  setting('ssl.client.keyStore.*', ignoredSetting('the servers use ssl.keyStore in every role')),
+  setting('ssl.server.trustStore.*', ignoredSetting('the servers use ssl.trustStore in every role')),
   setting('ssl.protocol', securitySettingHandler()),
   setting('ssl.enabledProtocols', securitySettingHandler()),
   setting('ssl.hostnameVerification', securitySettingHandler()),

@@ -1,5 +1,5 @@
 /**
- * Warns where a client gets something from `fixed` that the newest release wouldn't give it. These differences need no
+ * Warns where a client gets something from `fixed` that a recent release wouldn't give it. These differences need no
  * race or crash, so a script that relies on one fails on real servers every time.
  */
 
@@ -9,7 +9,7 @@ import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { findServer, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { decisionNameOf, type DecisionTable } from '../../mutations/mutation.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { NEWEST_RELEASE } from '../../mutations/releases.ts';
+import { releasesSince } from '../../mutations/releases.ts';
 import { isLocalRead, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { ephemeralTypeOf } from '../../zookeeper/server/tree/ephemeral-type.ts';
@@ -53,7 +53,10 @@ export function releaseDifferenceWarning(ensemble: Ensemble, note: EventNote): R
   return null;
 }
 
-/** Returns null unless the server has `fixed`'s answer to the decision, and the newest release has another. */
+/**
+ * Returns null unless the server has `fixed`'s answer to the decision, and a release has another. It names the newest
+ * such release.
+ */
 function describeDifference(ensemble: Ensemble, node: number, decision: Decision | null): RunWarning | null {
   if (decision === null || findServer(ensemble, node)?.preset !== 'fixed') return null;
 
@@ -61,12 +64,15 @@ function describeDifference(ensemble: Ensemble, node: number, decision: Decision
   // Hunts and explanations observe which decisions a run reads, so this must read no other.
   const layer = decision in decide.zab ? 'zab' : 'server';
   const isFixed = Reflect.get(decide[layer], decision) === Reflect.get(BUG_FREE_DECISIONS[layer], decision);
-  const bug = presetMutations(NEWEST_RELEASE)?.find(({ edits }) =>
-    edits.some((edit) => decisionNameOf(edit) === decision),
-  );
-  if (!isFixed || bug === undefined) return null;
+  if (!isFixed) return null;
 
-  const text = `releases differ from the preset "fixed" in this run. In ${NEWEST_RELEASE}, ${RELEASE_BEHAVIORS[decision]} (${bug.id})`;
+  const findBugOf = (release: string) =>
+    presetMutations(release)?.find(({ edits }) => edits.some((edit) => decisionNameOf(edit) === decision));
+  const release = releasesSince('3.9.0').find((each) => findBugOf(each) !== undefined);
+  const bug = release === undefined ? undefined : findBugOf(release);
+  if (bug === undefined) return null;
+
+  const text = `releases differ from the preset "fixed" in this run. In ${release}, ${RELEASE_BEHAVIORS[decision]} (${bug.id})`;
   return { kind: 'releases-differ', text, place: NO_PLACE };
 }
 

@@ -52,6 +52,18 @@ export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
     symptom:
       "A client without READ permission on a znode can use `exists` to learn that it's there and when it changed.",
   },
+  'set-watches-unchecked': {
+    title: 'Server restores watches without checking the ACL',
+    symptom: 'A client without READ permission on a znode learns of its changes when it reconnects.',
+  },
+  'delete-container-unchecked': {
+    title: 'Server accepts deleteContainer from clients without checking the ACL',
+    symptom: 'A client without DELETE permission can delete a znode that has no children.',
+  },
+  'ZOOKEEPER-5091': {
+    title: 'ZOOKEEPER-5091: Server counts a connection whose last watch has fired',
+    symptom: '`wchs` and `wchc` report connections that watch nothing.',
+  },
   'read-only-needs-local-sessions': {
     title: 'Read-only server refuses new clients unless local sessions are enabled',
     symptom: 'Without localSessionsEnabled, a client can never open a session on a server in read-only mode.',
@@ -163,7 +175,7 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
       {
         issue: 4689,
         title: 'ACL cache loses an entry after a restart, blocking a znode',
-        versions: '3.4.9-3.4.14, 3.5.2-master',
+        versions: '3.4.9-3.4.14, 3.5.2-3.10.0',
       },
       {
         issue: 4846,

@@ -18,8 +18,14 @@ export interface BugObservation {
 
 const OBSERVATIONS: Readonly<Record<string, BugObservation>> = observations;
 
+/** Apache's advisories for the bugs that let a client get around an ACL, but have no issue. */
+const ADVISORIES: Readonly<Record<string, string>> = {
+  'delete-container-unchecked': 'CVE-2026-79993',
+  'pending-acl-ignored': 'CVE-2026-100235',
+  'set-watches-unchecked': 'CVE-2026-59739',
+};
 /** These let a client get around an ACL. */
-const SECURITY_BUGS: readonly string[] = ['ZOOKEEPER-2590', 'ZOOKEEPER-4799', 'pending-acl-ignored'];
+const SECURITY_BUGS: readonly string[] = ['ZOOKEEPER-2590', 'ZOOKEEPER-4799', ...Object.keys(ADVISORIES)];
 /** Their mutations' issue numbers are related to them, but aren't reports of them. */
 const UNREPORTED_BUGS: readonly string[] = ['child-lost-on-replay'];
 
@@ -30,7 +36,7 @@ export interface BugEvidence {
    */
   readonly kind: 'reproduced' | 'upstream' | 'model';
   readonly reproducedOn: readonly string[];
-  /** Tickets that report the bug, such as `ZOOKEEPER-4643`. */
+  /** Tickets that report the bug, such as `ZOOKEEPER-4643`, or Apache's advisory, such as `CVE-2026-79993`. */
   readonly tickets: readonly string[];
   readonly isInSource: boolean;
   readonly isSecurity: boolean;
@@ -48,11 +54,18 @@ export function bugEvidenceOf({ id, issues }: Pick<Mutation, 'id' | 'issues'>): 
   const isSecurity = SECURITY_BUGS.includes(id);
   const isUnreported = UNREPORTED_BUGS.includes(id);
 
-  const tickets = isUnreported
-    ? []
-    : [...(id.startsWith('ZOOKEEPER-') ? [id] : []), ...issues.map((issue) => `ZOOKEEPER-${issue}`)];
+  const issueIds = [...(id.startsWith('ZOOKEEPER-') ? [id] : []), ...issues.map((issue) => `ZOOKEEPER-${issue}`)];
+  const advisory = ADVISORIES[id];
+  const tickets = isUnreported ? [] : [...issueIds, ...(advisory === undefined ? [] : [advisory])];
   const kind = reproducedOn.length > 0 ? 'reproduced' : tickets.length > 0 ? 'upstream' : 'model';
   return { kind, reproducedOn, tickets, isInSource, isSecurity, confirmedAs, note };
+}
+
+/** Returns the address of an issue, or of an advisory on Apache's page about security. */
+export function ticketUrl(ticket: string): string {
+  return ticket.startsWith('CVE-')
+    ? `https://zookeeper.apache.org/security/#${ticket.toLowerCase()}`
+    : `https://issues.apache.org/jira/browse/${ticket}`;
 }
 
 /** States the evidence in a few words. */

@@ -53,4 +53,5 @@ export const EXAMPLE_COMMANDS: readonly string[] = [
   'check -v 0 /a',
   'close',
   'quit',
+  'exit',
 ];

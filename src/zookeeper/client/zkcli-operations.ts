@@ -63,6 +63,7 @@ export function operationOf(name: CommandName, args: Arguments): Submission {
       return { op: 'whoAmI' };
     case 'close':
     case 'quit':
+    case 'exit':
       return { op: 'closeSession' };
     default:
       return otherOperationOf(name, args);

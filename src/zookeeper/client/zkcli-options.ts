@@ -32,6 +32,7 @@ export const OPTIONS = {
   reconfig: ['-s', '-v:config-version', '-add:servers', '-remove:servers', '-members:servers'],
   close: [],
   quit: [],
+  exit: [],
   lock: [],
   unlock: [],
   'guarded-set': ['-b'],

@@ -52,7 +52,6 @@ const ALIASES: Readonly<Record<string, string>> = {
   cat: 'get',
   rm: 'delete',
   rmr: 'deleteall',
-  exit: 'quit',
   transaction: 'multi',
   createcontainer: 'create',
   createttl: 'create',

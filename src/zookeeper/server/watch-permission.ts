@@ -9,6 +9,7 @@ import { connectionAt } from './connections.ts';
 import type { ServerContext } from './context.ts';
 import { PERMS, type Acl } from './protocol.ts';
 import { isAllowed } from './tree/acl.ts';
+import { nodeAt } from './tree/data-tree.ts';
 import type { WatchDelivery } from './watch-manager.ts';
 
 /** Removes the events, from index `from` on, whose connections lack READ permission. */
@@ -23,15 +24,33 @@ export function dropUnreadable(
   if (!ctx.decide.server.checksReadOfWatchers) return;
   let end = from;
   for (const delivery of events.slice(from)) {
-    const { connection: id, event, path } = delivery;
-    if (mayRead(ctx, id, event === 'NodeChildrenChanged' ? parentAcl : acl)) {
+    if (mayRead(ctx, delivery.connection, delivery.event === 'NodeChildrenChanged' ? parentAcl : acl)) {
       events[end++] = delivery;
-      continue;
+    } else {
+      noteWithheld(ctx, delivery, zxid);
     }
-    const session = connectionAt(ctx, id)?.session;
-    if (session !== undefined) ctx.note({ type: 'watch-withheld', session, event, path, zxid });
   }
   events.length = end;
+}
+
+/** Returns the events of a setWatches that its connection may get. A deleted node has no ACL left to check. */
+export function readableMissedEvents(ctx: ServerContext, events: WatchDelivery[]): WatchDelivery[] {
+  if (events.length === 0 || !ctx.decide.server.checksReadOfWatchers || !ctx.decide.server.setWatchesChecksAcl) {
+    return events;
+  }
+
+  const readable: WatchDelivery[] = [];
+  for (const delivery of events) {
+    const node = nodeAt(ctx.parts, ctx.refs, delivery.path);
+    if (node === null || mayRead(ctx, delivery.connection, node.acl)) readable.push(delivery);
+    else noteWithheld(ctx, delivery, -1);
+  }
+  return readable;
+}
+
+function noteWithheld(ctx: ServerContext, { connection, event, path }: WatchDelivery, zxid: Zxid): void {
+  const session = connectionAt(ctx, connection)?.session;
+  if (session !== undefined) ctx.note({ type: 'watch-withheld', session, event, path, zxid });
 }
 
 function mayRead(ctx: ServerContext, id: number, acl: Acl): boolean {

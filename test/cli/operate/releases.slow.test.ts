@@ -66,7 +66,7 @@ test(
   'releases compares a single release with the newest, and lists them all when given none',
   { tags: ['release'] },
   async () => {
-    expect((await zablab(['releases', '3.6.2'])).out).toContain('from 3.6.2 to 3.9.5');
+    expect((await zablab(['releases', '3.6.2'])).out).toContain('from 3.6.2 to 3.10.0');
     expect(
       (await zablab(['releases', '--level', 'detail'])).out
         .split('\n')

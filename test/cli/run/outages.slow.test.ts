@@ -76,7 +76,7 @@ test('one cell says how often it went down, and names every cure that worked', {
 
 test("one run's command to rerun it picks it again", async () => {
   const { out } = await zablab(['run', MAP, '--set', 'faults=s1-off', '--set', 'leader=s2']);
-  expect(out).toMatch(/To rerun: .* --set faults=s1-off --set leader=s2 --seed 1 --preset 3\.9\.5/);
+  expect(out).toMatch(/To rerun: .* --set faults=s1-off --set leader=s2 --seed 1 --preset 3\.10\.0/);
 });
 
 test.for([

@@ -40,16 +40,14 @@ test('serve --check exits with 0 when every config would start', async () => {
   expect(await zablab(['serve', '--check', at('zoo.cfg')])).toMatchObject({ code: 0, err: '' });
 });
 
-test('serve --check accepts a purge interval with a unit only for master', async () => {
+test('serve --check accepts a purge interval with a unit only from 3.10', async () => {
   const at = filesOf({ 'zoo.cfg': `${HEAD}${TWO}autopurge.purgeInterval=24h\n` });
   const check = (...flags: readonly string[]) => zablab(['serve', '--check', at('zoo.cfg'), ...flags]);
-  expect(await check('--preset', 'master')).toMatchObject({ code: 0, err: '' });
-  for (const flags of [[], ['--preset', '3.9.5']]) {
-    expect(await check(...flags)).toMatchObject({
-      code: 1,
-      out: expect.stringMatching(/: refused: .*"24h" \(autopurge\.purgeInterval: /),
-    });
-  }
+  for (const flags of [[], ['--preset', 'master']]) expect(await check(...flags)).toMatchObject({ code: 0, err: '' });
+  expect(await check('--preset', '3.9.7')).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/: refused: .*"24h" \(autopurge\.purgeInterval: /),
+  });
 
   expect(await check('--preset', '3.12.0')).toMatchObject({ code: 2 });
 });
@@ -57,7 +55,7 @@ test('serve --check accepts a purge interval with a unit only for master', async
 test('serve --check warns about unknown keys alongside its result', async () => {
   const at = filesOf({ 'zoo.cfg': `\xef\xbb\xbf${HEAD}${TWO}snapcount=9\nsnapCount=9\n` });
   const { code, out, err } = await zablab(['serve', '--check', at('zoo.cfg')]);
-  expect({ code, out }).toEqual({ code: 0, out: `${at('zoo.cfg')}: starts [judged as 3.9.5]\n` });
+  expect({ code, out }).toEqual({ code: 0, out: `${at('zoo.cfg')}: starts [judged as 3.10.0]\n` });
   expect(err.split('\n')).toEqual([expect.stringContaining(' tickTime'), expect.stringContaining(' snapcount '), '']);
 });
 
@@ -70,7 +68,8 @@ test.for<[string, string, RegExp, ...string[]]>([
     HEAD + TWO.replaceAll('2888', '2181'),
     /port 2181 is both the client port and the quorum port/,
   ],
-  ["the client port is the AdminServer's", `${LIMITS}clientPort=8080\n`, /port 8080 is both/],
+  ["the client port is the AdminServer's", `${LIMITS}clientPort=8080\n`, /port 8080 is both/, '--preset', '3.9.7'],
+  ['nothing, for that port where the AdminServer is off', `${LIMITS}clientPort=8080\n`, /^$/],
   ['there is no client port', LIMITS + TWO, /no port for clients/],
   ['two servers share an address', HEAD + TWO.replace('=b:', '=a:'), /server\.1 and server\.2 both use a:2888/],
   ['only one server is on localhost', HEAD + TWO.replace('=a:', '=localhost:'), /loopback/],
@@ -92,7 +91,7 @@ test.for<[string, string, number, RegExp]>([
     'a working ensemble',
     composeOf('zookeeper:3.9', official(1), official(2)),
     0,
-    /^[^\n]*\(k1\): starts \[judged as 3\.9\.5\]\n[^\n]*\(k2\): starts .*\n[^\n]*k1 and k2 form an ensemble of 2 servers\n[^\n]*skipped app,[^\n]*\n$/,
+    /^[^\n]*\(k1\): starts \[judged as 3\.9\.7\]\n[^\n]*\(k2\): starts .*\n[^\n]*k1 and k2 form an ensemble of 2 servers\n[^\n]*skipped app,[^\n]*\n$/,
   ],
   ['a duplicate ID', composeOf('zookeeper:3.9', official(1), official(1)), 0, /\(k2\): warning: k1 also has the ID 1/],
   ['an unlisted ID', composeOf('zookeeper:3.9', official(1), official(7)), 1, /\(k2\): refused: My id 7/],

@@ -131,7 +131,11 @@ describe('JAAS files', () => {
       'required SASL without the provider': () => serve('clientPort=2181\nsessionRequireClientSASLAuth=true\n'),
       'required x509 without the provider': () =>
         serve('clientPort=2181\nenforce.auth.enabled=true\nenforce.auth.schemes=x509\n'),
-      'a secure port without Netty': () => serve('clientPort=2181\nsecureClientPort=2281\n'),
+      'a secure port without Netty': () => serve('clientPort=2181\nsecureClientPort=2281\n', {}, '3.9.7'),
+      'a secure port from 3.10, which picks Netty': () =>
+        serve('clientPort=2181\nsecureClientPort=2281\n', {}, '3.10.0'),
+      'port unification, which still needs Netty': () =>
+        serve('clientPort=2181\nclient.portUnification=true\nssl.clientAuth=none\n', {}, '3.10.0'),
       'a secure port that is no number': () =>
         serve('clientPort=2181\nsecureClientPort=high\nssl.keyStore.location=keys.pem\n'),
     };

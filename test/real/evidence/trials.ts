@@ -69,8 +69,10 @@ export const OBSTACLES: Readonly<Record<string, string>> = {
   'ZOOKEEPER-4537': 'the race is between two instructions of one method',
   'ZOOKEEPER-4743': 'it takes 4,294,967,295 writes to one znode',
   'ZOOKEEPER-4799': OUT_OF_SCOPE,
+  'ZOOKEEPER-5091': 'the conformance recordings already compare what `wchs` counts',
   'best-vote-never-repeated': "it needs exactly timed votes during a reconfiguration, which Zablab can't force",
   'database-kept-after-log-failure': 'a single write to an open log file has to fail',
+  'delete-container-unchecked': OUT_OF_SCOPE,
   'delete-container-undecoded': OUT_OF_SCOPE,
   'late-reconfig':
     "it needs a thread suspended through an election, and then held packets, which the trials' scripts can't combine",
@@ -78,6 +80,7 @@ export const OBSTACLES: Readonly<Record<string, string>> = {
     "it needs four packets held in order during two reconfigurations, which the trials' scripts can't do",
   'reconfig-without-header': 'the trials send only requests that a client library can make',
   'sequence-number-sticks': 'it takes 2,147,483,647 creates under one znode',
+  'set-watches-unchecked': OUT_OF_SCOPE,
   'truncation-across-epochs': 'it needs a follower that deletes snapshots when it truncates, and no release does',
 };
 

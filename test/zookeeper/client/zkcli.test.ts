@@ -80,6 +80,7 @@ test.for<[string, ClientOperation]>([
   ],
   ['create /a x digest:u:h=:cdrwa,ip:10.0.0.0/8:r', { ...create('/a', 'x'), acl } as ClientOperation],
   ['create -n /a digest:u:h=:cdrwa,ip:10.0.0.0/8:r', { ...create('/a'), acl } as ClientOperation],
+  ['exit', { op: 'closeSession' }],
   ['deletecontainer /a', { op: 'deleteContainer', path: '/a' }],
   ['getAcl /a', { op: 'getACL', path: '/a' }],
   ['setAcl -v 2 /a digest:u:h=:adcwr,ip:10.0.0.0/8:r', { op: 'setACL', path: '/a', acl, version: 2 }],

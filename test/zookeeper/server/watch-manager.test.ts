@@ -250,8 +250,8 @@ describe('watch reports for operators', () => {
     for (const path of ['/', '/zookeeper']) watch(db, 'getData', path, 1);
     watch(db, 'exists', '/', 2);
     for (const connection of [1, 3]) watch(db, 'getChildren', '/', connection);
-    expect(watchesSummary(parts, refs.watches)).toEqual({ connections: 2, paths: 2, watches: 3, watchCount: 5 });
-    expect(watchesByConnection(parts, refs.watches)).toEqual([
+    expect(watchesSummary(parts, refs.watches)).toEqual({ paths: 2, watches: 3, watchCount: 5 });
+    expect(watchesByConnection(parts, refs.watches, false)).toEqual([
       { connection: 1, paths: ['/', '/zookeeper'] },
       { connection: 2, paths: ['/'] },
     ]);
@@ -266,9 +266,10 @@ describe('watch reports for operators', () => {
     const db = makeDatabase();
     watch(db, 'getData', '/', 1);
     write(db, setData('/', 'x'));
-    expect(watchesSummary(db.parts, db.refs.watches)).toEqual({ connections: 1, paths: 0, watches: 0, watchCount: 0 });
-    expect(watchesByConnection(db.parts, db.refs.watches)).toEqual([{ connection: 1, paths: [] }]);
+    expect(watchesSummary(db.parts, db.refs.watches)).toEqual({ paths: 0, watches: 0, watchCount: 0 });
+    expect(watchesByConnection(db.parts, db.refs.watches, true)).toEqual([{ connection: 1, paths: [] }]);
+    expect(watchesByConnection(db.parts, db.refs.watches, false)).toEqual([]);
     removeConnectionWatches(db, 1);
-    expect(watchesSummary(db.parts, db.refs.watches).connections).toBe(0);
+    expect(watchesByConnection(db.parts, db.refs.watches, true)).toEqual([]);
   });
 });

@@ -207,6 +207,6 @@ function compareTables(db: Database, { entries }: NaiveWatches): void {
   expect(counts.paths).toBe(data.length);
   expect(counts.watches).toBe(data.reduce((sum, { connections }) => sum + connections.length, 0));
   expect(counts.watches).toBe(
-    watchesByConnection(parts, refs.watches).reduce((sum, { paths }) => sum + paths.length, 0),
+    watchesByConnection(parts, refs.watches, false).reduce((sum, { paths }) => sum + paths.length, 0),
   );
 }

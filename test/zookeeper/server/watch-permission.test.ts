@@ -7,6 +7,7 @@ import { applyTxn } from '../../../src/zookeeper/server/tree/process-txn.ts';
 import type { TxnBody } from '../../../src/zookeeper/server/tree/txn-body.ts';
 import { addWatch, watchesSummary } from '../../../src/zookeeper/server/watch-manager.ts';
 import { resetWatches } from '../../../src/zookeeper/server/watch-operations.ts';
+import { readableMissedEvents } from '../../../src/zookeeper/server/watch-permission.ts';
 import { attach, makeProcessors, sessionId, type Processors } from '../../support/processors-context.ts';
 
 const OWNER = { scheme: 'digest', id: 'u:x' };
@@ -23,8 +24,8 @@ interface Scene {
   zxid: number;
 }
 
-function makeScene(checksReadOfWatchers = true): Scene {
-  const ctx = makeProcessors('follower', { server: { checksReadOfWatchers } });
+function makeScene(checksReadOfWatchers = true, setWatchesChecksAcl = true): Scene {
+  const ctx = makeProcessors('follower', { server: { checksReadOfWatchers, setWatchesChecksAcl } });
   const [stranger, owner] = [attach(ctx, sessionId(1), 51), attach(ctx, sessionId(2), 52)];
   const connection = ownConnection(ctx, owner);
   connection.authInfo = [...connection.authInfo, OWNER];
@@ -117,12 +118,24 @@ test("a deletion event withheld from a data watch isn't delivered through the ch
   expect(triggered(scene, { type: 'delete', path: '/p' })).toEqual(['owner NodeDeleted /p']);
 });
 
-test('setWatches fires events without checking ACLs [WATCH-22, WATCH-23]', () => {
-  const scene = makeScene();
+/** Returns the events of a setWatches for a private, an open, and a missing znode in each of its lists. */
+function restored(scene: Scene, connection: number): string[] {
+  const paths = ['/p', '/open', '/none'];
+  const operation = { op: 'setWatches', relativeZxid: 0, data: paths, exist: paths, child: paths } as const;
+  const events = resetWatches(scene.ctx, operation, { connection, session: sessionId(1) });
+  return readableMissedEvents(scene.ctx, events).map(({ event, path }) => `${event} ${path}`);
+}
+
+test.for([true, false])('with setWatchesChecksAcl %s, the events of setWatches follow it [WATCH-23]', (checks) => {
+  const scene = makeScene(true, checks);
   triggered(scene, created('/p', PRIVATE));
-  const lists = { data: ['/p'], exist: ['/p'], child: [] };
-  const watcher = { connection: scene.stranger, session: sessionId(1) };
-  expect(resetWatches(scene.ctx, { op: 'setWatches', relativeZxid: 0, ...lists }, watcher)).toHaveLength(2);
+  triggered(scene, created('/open'));
+
+  const all = restored(scene, scene.owner);
+  expect(all).toHaveLength(8);
+  expect(restored(scene, scene.stranger)).toEqual(all.filter((event) => !checks || !event.endsWith(' /p')));
+  // Only the two watches on the missing znode's creation are registered.
+  expect(watchesSummary(scene.ctx.parts, scene.ctx.refs.watches).watchCount).toBe(2);
 });
 
 test('before ZOOKEEPER-4799, watch events ignore ACLs [WATCH-23]', () => {

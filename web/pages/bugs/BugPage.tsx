@@ -1,5 +1,6 @@
 /** One bug: what goes wrong, the steps of its run, the fix, the affected releases, and the evidence. */
 import type { ReactElement } from 'react';
+import { ticketUrl } from '../../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -143,7 +144,7 @@ function Footer({ bug: { id, breaks, scenario } }: { readonly bug: CatalogBug })
 
 function IssueLink({ id }: { readonly id: string }): ReactElement {
   return (
-    <a className="bug-ticket" href={`https://issues.apache.org/jira/browse/${id}`} target="_blank" rel="noreferrer">
+    <a className="bug-ticket" href={ticketUrl(id)} target="_blank" rel="noreferrer">
       {id} <Icon name="out" size={13} />
     </a>
   );

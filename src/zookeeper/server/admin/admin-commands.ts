@@ -12,7 +12,8 @@ import { zxidHexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
 import { isInCharge, trackerOf, type RequestProcessors } from '../thread-state.ts';
 import { digestText } from '../tree/digest.ts';
-import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
+import { watchesByPath, watchesSummary } from '../watch-manager.ts';
+import { listWatchers } from '../watch-operations.ts';
 import { environmentOf } from './four-letter-conf.ts';
 import { monitorValues } from './four-letter-mntr.ts';
 import { TRACE_MASK } from './four-letter-word.ts';
@@ -300,7 +301,7 @@ function votingView(ctx: ServerContext, chain: Chain): AdminFields {
 }
 
 function watches(ctx: ServerContext): AdminFields {
-  const entries = watchesByConnection(ctx.parts, ctx.refs.watches).map(
+  const entries = listWatchers(ctx).map(
     ({ connection, paths }) => [int64Decimal(sessionOfConnection(ctx, connection)), paths] as const,
   );
   return { session_id_to_watched_paths: Object.fromEntries(entries) };
@@ -315,7 +316,8 @@ function pathsWatched(ctx: ServerContext): AdminFields {
 }
 
 function watchSummary(ctx: ServerContext): AdminFields {
-  const { connections: watching, paths, watches: total } = watchesSummary(ctx.parts, ctx.refs.watches);
+  const watching = listWatchers(ctx).length;
+  const { paths, watches: total } = watchesSummary(ctx.parts, ctx.refs.watches);
   return { num_connections: watching, num_paths: paths, num_total_watches: total };
 }
 

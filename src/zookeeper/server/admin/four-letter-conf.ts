@@ -1,7 +1,7 @@
 /** Four-letter words about a server's configuration and environment: conf, envi and dirs (ADM-17, ADM-23). */
 
 import { isParticipant } from '../../zab/quorum-config.ts';
-import { hasFeature } from '../config/features.ts';
+import { hasFeature, hasNewMonitoringNames } from '../config/features.ts';
 import type { ServerContext } from '../context.ts';
 import {
   addressOf,
@@ -65,6 +65,7 @@ function quorumText(ctx: ServerContext): string {
 
 /** Environment.list. The values are fixed, because a simulated server has no Java and must not read the real machine. */
 export function environmentOf(ctx: ServerContext): Readonly<Record<string, string>> {
+  const memory = hasNewMonitoringNames(ctx.config) ? 'jvm.memory' : 'os.memory';
   return {
     'zookeeper.version': versionOf(ctx),
     'host.name': 'localhost',
@@ -81,9 +82,9 @@ export function environmentOf(ctx: ServerContext): Readonly<Record<string, strin
     'user.name': 'zablab',
     'user.home': '/',
     'user.dir': '/',
-    'os.memory.free': '256MB',
-    'os.memory.max': '256MB',
-    'os.memory.total': '256MB',
+    [`${memory}.free`]: '256MB',
+    [`${memory}.max`]: '256MB',
+    [`${memory}.total`]: '256MB',
   };
 }
 

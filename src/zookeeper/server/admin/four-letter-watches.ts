@@ -2,16 +2,18 @@
 
 import { hexText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
-import { watchesByConnection, watchesByPath, watchesSummary } from '../watch-manager.ts';
+import { watchesByPath, watchesSummary } from '../watch-manager.ts';
+import { listWatchers } from '../watch-operations.ts';
 import { sessionOfConnection } from './server-view.ts';
 
 export function wchsText(ctx: ServerContext): string {
-  const { connections, paths, watches } = watchesSummary(ctx.parts, ctx.refs.watches);
+  const connections = listWatchers(ctx).length;
+  const { paths, watches } = watchesSummary(ctx.parts, ctx.refs.watches);
   return `${connections} connections watching ${paths} paths\nTotal watches:${watches}\n`;
 }
 
 export function wchcText(ctx: ServerContext): string {
-  const entries = watchesByConnection(ctx.parts, ctx.refs.watches).map(({ connection, paths }) => {
+  const entries = listWatchers(ctx).map(({ connection, paths }) => {
     const lines = paths.map((path) => `\t${path}\n`);
     return `0x${hexText(sessionOfConnection(ctx, connection))}\n${lines.join('')}`;
   });

@@ -1,7 +1,7 @@
 /** Metrics under the names and types of ZooKeeper's PrometheusMetricsProvider, for its endpoint and for `mntr`. */
 
 import { peek } from '../../../base/parts.ts';
-import { followsMaster } from '../config/features.ts';
+import { hasNewMonitoringNames } from '../config/features.ts';
 import { doubleText } from '../config/java-text.ts';
 import type { ServerContext } from '../context.ts';
 import {
@@ -24,11 +24,6 @@ interface Summary {
   readonly quantiles: readonly (readonly [quantile: number, value: number])[];
 }
 
-/** Whether the server has version 1 of the Prometheus client, which names and formats metrics differently. */
-function hasNewClient({ config }: ServerContext): boolean {
-  return followsMaster(config);
-}
-
 function countersOf(ctx: ServerContext): (readonly [string, number])[] {
   const { metrics } = peek(ctx.parts, ctx.refs.stats);
   return metrics === null
@@ -41,7 +36,7 @@ function summariesOf(ctx: ServerContext): Summary[] {
   if (metrics === null) return [];
   return SUMMARIES.filter((name) => isInRelease(ctx.config, name)).map((name) => {
     const summary = summaryOf(metrics, name);
-    const quantiles = isAdvanced(name) ? [0.5, hasNewClient(ctx) ? 0.95 : 0.9, 0.99] : [0.5];
+    const quantiles = isAdvanced(name) ? [0.5, hasNewMonitoringNames(ctx.config) ? 0.95 : 0.9, 0.99] : [0.5];
     return {
       name,
       count: summary.count,
@@ -53,7 +48,7 @@ function summariesOf(ctx: ServerContext): Summary[] {
 
 /** Returns the body of `/metrics`, in the text format 0.0.4. */
 export function prometheusText(ctx: ServerContext, gauges: readonly NamedValue[]): string {
-  const isNew = hasNewClient(ctx);
+  const isNew = hasNewMonitoringNames(ctx.config);
   const families = [
     ...gauges.flatMap(([name, value]) =>
       typeof value === 'string' ? [] : family(name, 'gauge', [['', goText(numberOf(value))]]),
@@ -77,7 +72,7 @@ export function prometheusDump(ctx: ServerContext, gauges: readonly NamedValue[]
   const samples = summariesOf(ctx).flatMap(({ name, count, sum, quantiles }): (readonly [string, number])[] => {
     const spread = quantiles.map(([quantile, value]) => [`${name}{quantile="${quantile}"}`, value] as const);
     const totals = [[`${name}_count`, count] as const, [`${name}_sum`, sum] as const];
-    if (!hasNewClient(ctx)) return [...spread, ...totals];
+    if (!hasNewMonitoringNames(ctx.config)) return [...spread, ...totals];
     return [[`${name}_avg`, count === 0 ? 0 : sum / count], ...totals, ...(isAdvanced(name) ? spread : [])];
   });
   return [...gauges, ...countersOf(ctx), ...samples].map(([name, value]) => [

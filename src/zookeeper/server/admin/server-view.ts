@@ -2,6 +2,7 @@
 
 import { bytesLength, utf8OfBytes } from '../../../base/bytes.ts';
 import { peek } from '../../../base/parts.ts';
+import { MASTER_LINE } from '../../../base/release-lines.ts';
 import { sortedKeys } from '../../../base/table.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import { hasFeature, releaseOf } from '../config/features.ts';
@@ -25,8 +26,8 @@ export function servingChain(ctx: ServerContext): Readonly<RequestProcessors> | 
 export function versionOf(ctx: ServerContext): string {
   const { config } = ctx;
   const text = config.version ?? ctx.decide.server.versionText;
-  const release = config.version === null ? releaseOf(config) : null;
-  if (release === null) return text;
+  const release = config.matchesRelease && config.preset === 'master' ? `${MASTER_LINE}.0` : releaseOf(config);
+  if (config.version !== null || release === null) return text;
 
   const own = text.replace(/^[\d.]+/, release);
   return hasFeature(config, 'isoBuildDate') ? own : own.replace(/(\d+)-(\d+)-(\d+) (\S+) UTC$/, '$2/$3/$1 $4 GMT');

@@ -55,8 +55,11 @@ export function hasOperation(config: Config, op: Operation['op']): boolean {
   return !config.matchesRelease || isAtLeast(config, OPERATIONS[op] ?? '3.0.0');
 }
 
-/** Whether the preset is `master`, or a release that stands for it. */
-export function followsMaster({ preset }: Config): boolean {
+/**
+ * Whether monitoring has the names of 3.10: those of version 1 of the Prometheus client, and `jvm.memory` in `envi`.
+ * `fixed` keeps the earlier ones.
+ */
+export function hasNewMonitoringNames({ preset }: Config): boolean {
   return preset === 'master' || (preset.startsWith('3.') && rankOf(preset) >= rankOf('3.10.0'));
 }
 

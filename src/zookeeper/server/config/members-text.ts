@@ -18,18 +18,23 @@ interface Rules {
   readonly standaloneEnabled: boolean;
   /** Whether other keys may occur, as in a zoo.cfg. */
   readonly mayHaveOthers: boolean;
+  /** Whether a server's line may end in a TLS port. */
+  readonly mayHaveSecurePort?: boolean;
 }
 
 type Pair = Pick<Property, 'key' | 'value'>;
 
 /** Throws a ConfigError for an invalid configuration. */
-export function readMembers(properties: readonly Pair[], { standaloneEnabled, mayHaveOthers }: Rules): MembersText {
+export function readMembers(
+  properties: readonly Pair[],
+  { standaloneEnabled, mayHaveOthers, mayHaveSecurePort }: Rules,
+): MembersText {
   const strange = properties.find(({ key }) => !/^(server\.|group|weight|version$)/.test(key));
   if (strange !== undefined && !mayHaveOthers) throw new ConfigError(`Unrecognised parameter: ${strange.key}`);
 
   const servers = properties
     .filter(({ key }) => key.startsWith('server.'))
-    .map(({ key, value }) => readLine(key, value, () => parseServerLine(idOf(key), value)));
+    .map(({ key, value }) => readLine(key, value, () => parseServerLine(idOf(key), value, mayHaveSecurePort)));
   const groups = properties.some(({ key }) => /^(group|weight)/.test(key)) ? groupsOf(properties, servers) : [];
   checkVoters(servers, standaloneEnabled);
   return { servers, groups };

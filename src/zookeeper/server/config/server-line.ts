@@ -2,6 +2,11 @@
 
 import { ConfigError, illegalArgument, splitParts, trimmed } from './config-error.ts';
 
+interface ClientAddress {
+  readonly host: string;
+  readonly port: number;
+}
+
 export interface ServerLine {
   readonly sid: number;
   readonly learnerType: 'PARTICIPANT' | 'OBSERVER';
@@ -9,29 +14,40 @@ export interface ServerLine {
   readonly quorumPort: number;
   readonly electionPort: number;
   /** Address for clients; null if the line has none. */
-  readonly client: { readonly host: string; readonly port: number } | null;
+  readonly client: ClientAddress | null;
+  /** Address for TLS clients, if the line has one. */
+  readonly secureClient?: ClientAddress;
 }
 
 const WRONG_FORMAT =
-  ' does not have the form server_config or server_config;client_config where server_config is the pipe separated list of host:port:port or host:port:port:type and client_config is port or host:port';
+  ' does not have the form server_config or server_config;client_config where server_config is the pipe separated list of host:port:port or host:port:port:type and client_config is ';
+const CLIENT_FORMAT = 'port or host:port';
+const SECURE_CLIENT_FORMAT =
+  "host:clientPort;host:secureClientPort or clientPort or host:clientPort or ';secureClientPort' or ';host:secureClientPort'";
 
 /**
  * QuorumServer.initializeWithAddressString (RCFG-02). A client port without a host is open on all addresses. Throws a
- * ConfigError for an invalid line.
+ * ConfigError for an invalid line. From 3.10, a zoo.cfg's line may end in a TLS port, and then needs no plain one.
  */
-export function parseServerLine(sid: number, spec: string): ServerLine {
-  const [servers, clientSpec, ...more] = splitParts(spec, ';');
+export function parseServerLine(sid: number, spec: string, mayHaveSecurePort = false): ServerLine {
+  const [servers, clientSpec = '', ...more] = splitParts(spec, ';');
   if (servers === undefined) throw illegalArgument('Index 0 out of bounds for length 0');
 
-  const client = clientSpec === undefined || more.length > 0 ? null : clientOf(clientSpec, spec);
+  const wrongFormat = spec + WRONG_FORMAT + (mayHaveSecurePort ? SECURE_CLIENT_FORMAT : CLIENT_FORMAT);
+  const hasTooManyParts = more.length > 0 && !mayHaveSecurePort;
+  const client = clientSpec === '' || hasTooManyParts ? null : clientOf(clientSpec, wrongFormat);
+  // ZooKeeper ignores the TLS port if anything follows it.
+  const secureSpec = mayHaveSecurePort && more.length === 1 ? more[0] : undefined;
+  const secure = secureSpec === undefined ? {} : { secureClient: clientOf(secureSpec, wrongFormat) };
+
   const [address = '', ...others] = splitParts(servers, '|');
   if (others.length > 0) {
     throw new ConfigError(`Multiple address feature is disabled, but multiple addresses were specified for sid ${sid}`);
   }
 
   const [host = '', quorum, election, role, ...rest] = hostAndPorts(address);
-  if (more.length > 0 || quorum === undefined || election === undefined || rest.length > 0) {
-    throw new ConfigError(spec + WRONG_FORMAT);
+  if (hasTooManyParts || quorum === undefined || election === undefined || rest.length > 0) {
+    throw new ConfigError(wrongFormat);
   }
 
   const quorumPort = portOf(host, quorum);
@@ -42,12 +58,12 @@ export function parseServerLine(sid: number, spec: string): ServerLine {
     );
   }
 
-  return { sid, learnerType: roleOf(role), host: hostText(host), quorumPort, electionPort, client };
+  return { sid, learnerType: roleOf(role), host: hostText(host), quorumPort, electionPort, client, ...secure };
 }
 
-function clientOf(text: string, spec: string): ServerLine['client'] {
+function clientOf(text: string, wrongFormat: string): ClientAddress {
   const parts = hostAndPorts(text);
-  if (parts.length > 2) throw new ConfigError(spec + WRONG_FORMAT);
+  if (parts.length > 2) throw new ConfigError(wrongFormat);
   const [host, port = ''] = parts.length === 2 ? parts : ['0.0.0.0', parts[0]];
   return { host: hostText(host ?? ''), port: portOf('null', port) };
 }

@@ -24,6 +24,7 @@ import { applySteps, applyTxnStep, NOTHING_APPLIED, type ApplyOutcome } from '..
 import { bodyOf } from '../tree/txn-body.ts';
 import type { WatchDelivery } from '../watch-manager.ts';
 import { addPersistentWatch, checkWatches, removeWatches, resetWatches } from '../watch-operations.ts';
+import { readableMissedEvents } from '../watch-permission.ts';
 import { forgetOutstanding } from './prep-request.ts';
 import { readOperation, registerReadWatch, type ReadOutcome } from './read-operations.ts';
 import { endRequest, lastOperationOf, sendResponse, updateStats } from './request-accounting.ts';
@@ -214,7 +215,7 @@ export function processRead(ctx: ServerContext, chain: RequestProcessors, reques
       break;
     case 'setWatches':
     case 'setWatches2': {
-      const events = resetWatches(ctx, operation, request);
+      const events = readableMissedEvents(ctx, resetWatches(ctx, operation, request));
       deliver(ctx, chain, { request, txn: null, error: 'OK', result: { op: operation.op }, events }, 0);
       break;
     }
