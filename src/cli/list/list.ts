@@ -243,6 +243,17 @@ function formatNames({
   return names.map((name) => `${name}\n`).join('');
 }
 
+type ListedPresets = NonNullable<ListJson['presets']>;
+
+/** Returns one row for all the presets that have the same bugs, so that the list fits a screen. */
+function mergeAlikePresets(presets: ListedPresets): ListedPresets {
+  const groups = Map.groupBy(presets, ({ mutations }) => mutations.join());
+  return [...groups.values()].map((alike) => ({
+    id: alike.map(({ id }) => id).join(', '),
+    mutations: alike[0]?.mutations ?? [],
+  }));
+}
+
 /** The first number is the one that `zablab releases` and hunts give. */
 function countPresetBugs(ids: readonly string[]): string {
   const others = ids.filter((id) => findMutation(id)?.shownOnlyBy !== undefined).length;
@@ -293,7 +304,7 @@ function formatLists(
   if (presets !== undefined) {
     sections.push([
       isShort ? "Presets (to name each one's bugs, add --level detail)" : 'Presets',
-      presets.map(({ id, mutations: bugs }) => [
+      (isShort ? mergeAlikePresets(presets) : presets).map(({ id, mutations: bugs }) => [
         id,
         bugs.length === 0 ? 'no bugs' : isShort ? countPresetBugs(bugs) : bugs.map(markBugId).join(', '),
       ]),
