@@ -61,10 +61,10 @@ describe.for(['simple', 'realistic'])('with %s timing', (timing) => {
   });
 });
 
-test('the built-in experiments describe the latest release, and others say what they lack', () => {
+test('the built-in experiments keep the release that their links showed, and others say what they lack', () => {
   const realismOf = (text: string): string => describeRealism(parseExperiment(text, 'x'));
   for (const [file, text] of SHIPPED_EXPERIMENTS) {
-    if (!file.includes('/earlier/')) expect(text, file).toContain(`preset: ${NEWEST_RELEASE}\ntiming: realistic\n`);
+    if (!file.includes('/earlier/')) expect(text, file).toContain('preset: 3.9.5\ntiming: realistic\n');
   }
 
   expect(realismOf(EXPERIMENT_TEMPLATE)).toBe(`Preset ${NEWEST_RELEASE} with realistic timing.`);
