@@ -32,6 +32,14 @@ function evidenceAfter(fault: object) {
     { kill: 'follower' },
     { wait: '10s' },
   ];
+  return evidenceOf(script);
+}
+
+function stepAt(position: Parameters<typeof stepPosition>[0]): StepCandidate {
+  return { ...stepPosition(position), kind: 'fault', weight: 0, title: '', sentences: [] };
+}
+
+function evidenceOf(script: object[]) {
   const run = openRun(runProgram(SOURCE, { ensemble: { servers: 5 }, clients: CLIENTS, script }).run.scenario, {
     traced: true,
   });
@@ -51,15 +59,22 @@ test.for([
 ] as const)('an expiry names its fault, unless that has a step: %j', ([fault, words]) => {
   const evidence = evidenceAfter(fault);
   const owner = evidence.ensemble.clients[0]!.node;
-  const stepAt = (position: Parameters<typeof stepPosition>[0]): StepCandidate => {
-    return { ...stepPosition(position), kind: 'fault', weight: 0, title: '', sentences: [] };
-  };
   const expiry = stepAt({ ...notesOfType(evidence.history, 'session-expired')[0]!, node: owner });
 
   expect(withExpiryFaults(evidence, [expiry])[0]?.sentences).toEqual([expect.stringMatching(words)]);
 
   const all = [...describeFaults(evidence).map(stepAt), expiry];
   expect(withExpiryFaults(evidence, all)).toEqual(all);
+});
+
+test("an expiry names the fault that held up the heartbeats, and not a later one on the session's process", () => {
+  const script = [{ wait: '2s' }, { 'cut-off': 'owner' }, { wait: '3900ms' }, { kill: 'owner' }, { wait: '10s' }];
+  const evidence = evidenceOf(script);
+  const expiry = stepAt({
+    ...notesOfType(evidence.history, 'session-expired')[0]!,
+    node: evidence.ensemble.clients[0]!.node,
+  });
+  expect(withExpiryFaults(evidence, [expiry])[0]?.sentences).toEqual([expect.stringContaining('owner is cut off')]);
 });
 
 test('a story names the fault behind its expiry, although later faults crowd it out', () => {

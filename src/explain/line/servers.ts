@@ -12,7 +12,7 @@ import { nodeOf } from '../../kernel/node-index.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
-import { cutsAmong, faultsOn, proveActions, type Proof } from '../../view/causes/proofs.ts';
+import { cutsAmong, faultsOn, proveRemoval, type Proof } from '../../view/causes/proofs.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { processStateOf } from '../../view/facts/processes.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
@@ -219,9 +219,7 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
   const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
   const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
   const blames = alike.flatMap((node) =>
-    how === 'removed'
-      ? proveActions(scene, 0, (action) => action.type === 'remove' && action.node === node)
-      : faultsOn(scene, node, kinds),
+    how === 'removed' ? proveRemoval(scene, node) : faultsOn(scene, node, kinds),
   );
   return causeOf('stopped', { names: alike.map(scene.names.node), how, exit }, { blames });
 }

@@ -1,11 +1,10 @@
 /** Explains why a session ended, or why it didn't. */
 
-import type { ClientName } from '../../actions/fields.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import { findSession, type Expiry, type ExpiryDecision } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
-import { proveActions } from '../../view/causes/proofs.ts';
+import { proveForcedExpiry } from '../../view/causes/proofs.ts';
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
 import { findSessionTimeout, takeoverStep, type SessionTimeout } from '../../view/causes/session-timeout.ts';
 import { isAbout } from '../../view/record/session-contacts.ts';
@@ -110,10 +109,8 @@ export function accountForSessionEnd(scene: Scene, session: string): Account {
   if (decision === null) return { cause: null, steps: [] };
   if (!decision.isForced) return accountForTimeout(scene, session, decision);
 
-  const isOwn = (name: ClientName): boolean =>
-    'session' in name ? name.session === session : 'node' in name && name.node === scene.owners.get(session)?.node;
-  const expiries = proveActions(scene, 0, (action) => action.type === 'expire' && isOwn(action.client));
-  const blames = expiries.filter((event) => event <= decision.event).slice(-1);
+  const owner = { client: scene.owners.get(session)?.node ?? -1, session, connection: null };
+  const blames = proveForcedExpiry(scene, owner, decision.event);
   return { cause: causeOf('session-killed', facts, { blames }), steps: expirySteps(scene, decision.event) };
 }
 

@@ -9,7 +9,6 @@ import type { SourceLine } from '../../programs/program.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
-import { lastingOnsetsAt } from '../../view/record/fault-spans.ts';
 import { answerSteps } from './answer-steps.ts';
 import { DOUBTFUL_ERRORS, findHold, PROGRAM_STEPS_MAX, programCallStep, SLOW_US, tellsHold } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
@@ -19,6 +18,7 @@ import { dataSteps, reflectedSteps, traceCheck } from './data-steps.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { findExpiredZnodes } from './expiries.ts';
 import { withExpiryFaults } from './expiry-faults.ts';
+import { findExpiryFault } from './expiry-faults.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
@@ -237,16 +237,12 @@ function followRace(
   ];
 }
 
-/** The latest fault on a process that's still in effect when its session expires. */
 function silencingSteps(
   evidence: ViolationEvidence,
   faults: readonly FaultDescription[],
-  { node, event }: StepCandidate,
+  expiry: StepCandidate,
 ): StepCandidate[] {
-  const lasting = lastingOnsetsAt(evidence.history.faultSnapshots, event);
-  const fault = faults.findLast(
-    ({ nodes, events }) => nodes.includes(node) && events.some((each) => lasting.includes(each)),
-  );
+  const fault = findExpiryFault(evidence.history, faults, expiry);
   return fault === undefined ? [] : [faultStep(evidence, fault)];
 }
 

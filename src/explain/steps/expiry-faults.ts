@@ -1,52 +1,47 @@
 /** An expiry that's told without the fault behind it would seem to come from whichever fault is told before it. */
 
-import { isServer } from '../../ensemble/views.ts';
 import { SESSION_EXPIRY_TEXT } from '../../text/session-expiry.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { faultActionAt, faultsAt } from '../../view/record/fault-spans.ts';
+import { proveForcedExpiry, proveTimeout } from '../../view/causes/proofs.ts';
 import { withSentences } from './call-steps.ts';
 import type { StepCandidate } from './candidate.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
-import { notesOfType, type RecordedNoteOf } from './history.ts';
-
-type Expiry = RecordedNoteOf<'session-expired'>;
+import { notesOfType, type RecordedNoteOf, type RunHistory } from './history.ts';
 
 /** Names that fault in each expiry's step, unless it has a step of its own. */
 export function withExpiryFaults(evidence: ViolationEvidence, steps: readonly StepCandidate[]): StepCandidate[] {
   const { history } = evidence;
   const faults = describeFaults(evidence);
   return steps.map((step) => {
-    const expiry = notesOfType(history, 'session-expired').find(
-      ({ event, note }) => event === step.event && clientOfSession(history, note.session) === step.node,
-    );
-    const fault = expiry && findFault(evidence, faults, expiry);
+    const fault = findExpiryFault(history, faults, step);
     if (fault === undefined || steps.some(({ event }) => event === fault.event)) return step;
 
     const sentence = `The expiry follows the fault at ${shortTimeText(fault.at)} (${fault.clause}).`;
-    return withSentences(step, expiry?.note.isForced === true ? SESSION_EXPIRY_TEXT.byHand : sentence);
+    return withSentences(step, expiryAt(history, step)?.note.isForced === true ? SESSION_EXPIRY_TEXT.byHand : sentence);
   });
 }
 
-/** Returns the fault that forced the expiry, that ended the session's process, or that still silences it. */
-function findFault(
-  { ensemble, history }: ViolationEvidence,
+/** Returns the one of `faults` that's proven to be behind the step's expiry, if the step has one. */
+export function findExpiryFault(
+  history: RunHistory,
   faults: readonly FaultDescription[],
-  { event, note }: Expiry,
+  step: StepCandidate,
 ): FaultDescription | undefined {
-  const opening = notesOfType(history, 'client-session').find((each) => each.note.session === note.session);
-  if (opening === undefined) return undefined;
+  const expiry = expiryAt(history, step);
+  if (expiry === undefined) return undefined;
 
-  const during = faults.filter((fault) => fault.event > opening.event && fault.event <= event);
-  const typeOf = (fault: FaultDescription): string => faultActionAt(history.faultSnapshots, fault.event)?.type ?? '';
-  if (note.isForced === true) return during.findLast((fault) => typeOf(fault) === 'expire');
+  const { event, note } = expiry;
+  const owner = { client: step.node, session: note.session, connection: null };
+  const proof =
+    note.isForced === true
+      ? proveForcedExpiry({ evidence: history }, owner, event)
+      : (proveTimeout(history, event) ?? []);
+  return faults.find(({ events }) => proof.some((proven) => events.includes(proven)));
+}
 
-  const crash = during.find(({ crashes }) => crashes.some(({ node }) => node === opening.node));
-  const active = faultsAt(history.faultSnapshots, event).filter(({ nodes }) => nodes.includes(opening.node));
-  const isSilencing = (fault: FaultDescription): boolean =>
-    ['pause', 'cut-off'].includes(typeOf(fault)) ||
-    (typeOf(fault) === 'cut' && fault.nodes.some((node) => isServer(ensemble, node)));
-  return (
-    crash ?? during.findLast((fault) => isSilencing(fault) && active.some((each) => fault.events.includes(each.event)))
+function expiryAt(history: RunHistory, step: StepCandidate): RecordedNoteOf<'session-expired'> | undefined {
+  return notesOfType(history, 'session-expired').find(
+    ({ event, note }) => event === step.event && clientOfSession(history, note.session) === step.node,
   );
 }

@@ -1,7 +1,6 @@
 /** Finds out why a client lost its connection: the reason from the event that closed it, and the fault from its causes. */
 
 import type { Action } from '../../actions/action.ts';
-import type { ClientName } from '../../actions/fields.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';
@@ -16,7 +15,10 @@ import { timeoutAt, type RecordedRun } from './evidence.ts';
 import {
   cutsAmong,
   faultsOn,
-  proveActions,
+  ENDS_PROCESS,
+  proveConnectionCut,
+  proveConnectionEnd,
+  proveStop,
   proveBlocked,
   proveCause,
   proveRule,
@@ -53,8 +55,6 @@ export interface ExplainedLoss {
 
 /** Sizes of setWatches and setWatches2 without their paths. */
 const SET_WATCHES_BYTES = [28, 36];
-
-const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss', 'restart'];
 
 /**
  * Says why the latest event ended a simulated client's connection, or its attempt to connect. Returns null if there's
@@ -147,8 +147,7 @@ function explainShutdown(
 
   const departure = history.left.get(servedAt);
   if (departure === undefined || departure.note.why === 'stopped') {
-    const stops = proveActions(run, servedAt, (action) => action.type === 'stop' && action.node === loss.server);
-    const faults = stops.filter((stop) => stop < event);
+    const faults = proveStop(run, loss.server, servedAt).filter((stop) => stop < event);
     return blame(
       faults.length > 0 ? { why: 'crashed', server, verb: 'stop' } : { why: 'closed', server, code: why },
       faults,
@@ -164,22 +163,15 @@ function explainShutdown(
 
 /** Returns null unless a fault ended the connection without the server's doing. */
 function explainBrokenLink(run: RecordedRun, loss: LostConnection): ExplainedLoss | null {
-  const { client, server, since } = loss;
-  const endsConnection = (action: Action): boolean => {
-    if (action.type === 'close') return namesAffectedClient(action.client, loss);
-    if (action.type === 'break') return [client, server].every((end) => end === action.a || end === action.b);
-    return ENDS_PROCESS.includes(action.type) && 'node' in action && action.node === server;
-  };
-
   // A reset that answers the client's own packet has that packet for its cause. The first of these had ended it by then.
-  const ends = proveActions(run, since, endsConnection);
+  const ends = proveConnectionEnd(run, loss);
   const chained = proveCause(run, run.ensemble.world.events).filter((fault) => ends.includes(fault));
   const faults = chained.length > 0 ? chained : ends.slice(0, 1);
   const verb = lastAction(run, faults)?.type;
   if (verb === undefined) return null;
   if (verb === 'close' || verb === 'break') return blame({ why: 'reset', verb }, faults);
 
-  const name = makeNameLookup(run.ensemble).node(server);
+  const name = makeNameLookup(run.ensemble).node(loss.server);
   return blame(
     verb === 'restart' ? { why: 'restarted', server: name } : { why: 'crashed', server: name, verb },
     faults,
@@ -201,10 +193,7 @@ function explainRealClient(run: RecordedRun, loss: LostConnection): ExplainedLos
   const silence = explainSilence(run, loss, blocker);
   if (silence !== null || loss.isCutOff) return silence ?? blame({ why: 'cut-off' });
 
-  // A partition between the programs of `zablab/node` cuts single connections.
-  const cutsLink = (action: Action): boolean =>
-    action.type === 'cut-off' && 'connection' in action.client && namesAffectedClient(action.client, loss);
-  const cuts = proveActions(run, loss.since, cutsLink);
+  const cuts = proveConnectionCut(run, loss);
   if (cuts.length > 0) return blame({ why: 'partitioned', server: names.node(loss.server) }, cuts);
 
   const move = peek(world.parts, outside.outside).moves.get(loss.session);
@@ -262,9 +251,4 @@ function explainRefusal(server: string, loss: LostConnection, { why, notes }: Se
   const watches = loss.watchesToRestore();
   const pathBytes = watches.reduce((sum, path) => sum + 4 + bytesLength(bytesOfUtf8(path)), 0);
   return { why: 'too-long', bytes, limit, watches: SET_WATCHES_BYTES.includes(bytes - pathBytes) ? watches.length : 0 };
-}
-
-function namesAffectedClient(name: ClientName, { client, session, connection }: LostConnection): boolean {
-  if ('node' in name) return name.node === client;
-  return 'session' in name ? name.session === session : 'connection' in name && name.connection === connection;
 }

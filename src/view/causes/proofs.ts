@@ -4,6 +4,7 @@
  */
 
 import type { Action } from '../../actions/action.ts';
+import type { ClientName } from '../../actions/fields.ts';
 import { traceRowAt } from '../../ensemble/trace.ts';
 import type { CaughtNote } from '../../kernel/network-note.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
@@ -23,6 +24,22 @@ export type Proof = readonly ProvenFault[];
 interface Recorded {
   readonly evidence: { readonly faultSnapshots: readonly FaultSnapshot[] };
 }
+
+/** The ways in which an action can name one client. */
+interface ClientIdentity {
+  readonly client: number;
+  readonly session: string;
+  /** Null for a simulated client. */
+  readonly connection: number | null;
+}
+
+/** `since` is the event that opened it. */
+interface Connection extends ClientIdentity {
+  readonly server: number;
+  readonly since: number;
+}
+
+export const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss', 'restart'];
 
 /** Follows the causes of an event. A chain that the trace has dropped, or that begins outside the run, proves nothing. */
 export function proveCause(run: RecordedRun, effect: number): Proof {
@@ -75,10 +92,37 @@ export function proveCatch(run: Recorded, { event, note }: { event: number; note
   return proveActions(run, 0, (action) => action.type === 'message-rule' && action.match === note.match).slice(0, 1);
 }
 
-/** The actions after an event that have an effect by definition, as a kill ends its server's connections. */
-export function proveActions({ evidence }: Recorded, after: number, hasEffect: (action: Action) => boolean): Proof {
-  const later = evidence.faultSnapshots.slice(countUpToEvent(evidence.faultSnapshots, after));
-  return toProof(later.flatMap(({ event, action }) => (action !== null && hasEffect(action) ? event : [])));
+/** The faults that told a server to stop, after an event. */
+export function proveStop(run: Recorded, node: number, after: number): Proof {
+  return proveActions(run, after, (action) => action.type === 'stop' && action.node === node);
+}
+
+/** The fault that destroyed a server. */
+export function proveRemoval(run: Recorded, node: number): Proof {
+  return proveActions(run, 0, (action) => action.type === 'remove' && action.node === node);
+}
+
+/** The last fault that told the leader to expire a session, up to the event in which it did. */
+export function proveForcedExpiry(run: Recorded, owner: ClientIdentity, expiry: number): Proof {
+  const orders = proveActions(run, 0, (action) => action.type === 'expire' && isNameOf(action.client, owner));
+  return orders.filter((event) => event <= expiry).slice(-1);
+}
+
+/** The faults that closed or reset a connection, or ended its server's process. */
+export function proveConnectionEnd(run: Recorded, connection: Connection): Proof {
+  const { client, server, since } = connection;
+  return proveActions(run, since, (action) => {
+    if (action.type === 'close') return isNameOf(action.client, connection);
+    if (action.type === 'break') return [client, server].every((end) => end === action.a || end === action.b);
+    return ENDS_PROCESS.includes(action.type) && 'node' in action && action.node === server;
+  });
+}
+
+/** The faults that cut this single connection, as a partition between the programs of `zablab/node` does. */
+export function proveConnectionCut(run: Recorded, connection: Connection): Proof {
+  const cutsIt = (action: Action): boolean =>
+    action.type === 'cut-off' && 'connection' in action.client && isNameOf(action.client, connection);
+  return proveActions(run, connection.since, cutsIt);
 }
 
 /** The faults of these kinds that are in effect on a node. */
@@ -94,6 +138,17 @@ export function cutsAmong({ evidence }: Recorded, among: readonly number[]): Pro
   const obstacles = evidence.faultSnapshots.at(-1)?.obstacles ?? [];
   const cuts = obstacles.filter(({ source, nodes }) => source === 'cut' && nodes.every((node) => among.includes(node)));
   return toProof(cuts.map(({ event }) => event));
+}
+
+/** The actions after an event that have an effect by definition. It's private, because a predicate can prove anything. */
+function proveActions({ evidence }: Recorded, after: number, hasEffect: (action: Action) => boolean): Proof {
+  const later = evidence.faultSnapshots.slice(countUpToEvent(evidence.faultSnapshots, after));
+  return toProof(later.flatMap(({ event, action }) => (action !== null && hasEffect(action) ? event : [])));
+}
+
+function isNameOf(name: ClientName, { client, session, connection }: ClientIdentity): boolean {
+  if ('node' in name) return name.node === client;
+  return 'session' in name ? name.session === session : 'connection' in name && name.connection === connection;
 }
 
 /** Events are numbered from 1. */
