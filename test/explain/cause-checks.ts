@@ -285,6 +285,7 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
       .join() === servers.join(),
   'unknown-server': ({ client, servers }, run) => knownTo(run, client).join() === servers.join(),
   connecting: ({ client }, run) => run.client(client).state === 'CONNECTING',
+  'session-held': ({ client }, run) => run.find('client-session', client).length === 0,
   'client-ahead': ({ client, server, seen, last }, run) => {
     const { session, lastZxidSeen } = run.find('connect-refused-newer-zxid', server).at(-1)!.note;
     const isBehind = zxidText(run.server(server).lastProcessedZxid) === last && last !== seen;

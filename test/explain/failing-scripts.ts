@@ -340,7 +340,7 @@ const ROWS: readonly Row[] = [
     'a follower that a held packet starved',
     'clients: [{name: alice, servers: s3}, {name: bob, servers: s1}]',
     'until: all serving, {hold: {type: COMMIT, to: s1}, at: 0s}, alice: create /x 1, {bob: get /x, expect: NONODE}',
-    'after the network had held COMMIT 1.1 (createSession for alice) from s3 to s1',
+    'because the network had held COMMIT 1.1 (createSession for alice) from s3 to s1',
   ],
   [
     'a spent watch',

@@ -1,7 +1,11 @@
 /** Explains what the packets that a fault caught have to do with a failed line. */
 
+import { notesOf } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { cargoOf, findCargo, opensSession } from '../../ensemble/packet-cargo.ts';
+import { linkOf } from '../../kernel/link-index.ts';
 import { isBlocking, listBlockedPackets, makesLate } from '../../kernel/network-note.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { adviseOnBlockedRequest, causesClientTimeout } from '../../simulation/warnings/blocked-requests.ts';
@@ -21,10 +25,15 @@ export interface CatchRecord {
   blocking: readonly Catch[];
   /** The packets that made a client time out, by the event of that timeout. */
   readonly clientBlockers: Map<number, Catch>;
+  /** By client, the packet that has held up the new session of its latest attempt to connect. */
+  readonly heldSessions: Map<number, Catch>;
+  /** The same packets, by the event in which one of that client's requests ended. */
+  readonly sessionBlockers: Map<number, Catch>;
 }
 
 /** The evidence must already include the latest event. */
-export function recordCatches(catches: CatchRecord, evidence: CauseEvidence, { world }: Ensemble): void {
+export function recordCatches(catches: CatchRecord, evidence: CauseEvidence, ensemble: Ensemble): void {
+  const { world } = ensemble;
   const event = world.record.id;
   const culprit = catches.blocking.find(({ note }) => causesClientTimeout(world, note));
   if (culprit !== undefined) catches.clientBlockers.set(event, culprit);
@@ -40,6 +49,33 @@ export function recordCatches(catches: CatchRecord, evidence: CauseEvidence, { w
         makesLate(note) && !blocking.some((each) => each.note.link === note.link && each.note.side === note.side),
     ),
   ];
+  recordHeldSessions(catches, ensemble);
+}
+
+function recordHeldSessions(
+  { blocking, heldSessions, sessionBlockers }: CatchRecord,
+  { world, clients }: Ensemble,
+): void {
+  const { id, node, effect } = world.record;
+  const held = heldSessions.get(node);
+  for (const { type } of notesOf(world.record)) {
+    if (type === 'client-returned' && held !== undefined) sessionBlockers.set(id, held);
+    if (type === 'client-dials' || type === 'client-session') heldSessions.delete(node);
+  }
+  if (effect?.type !== 'send') return;
+
+  const blocker = blocking.find(({ note }) => note.link === effect.link && note.sender === node && note.blocks);
+  const link = blocker && linkOf(world, effect.link);
+  if (blocker === undefined || !link) return;
+
+  const cargo = findCargo(world, link, effect.packet);
+  const handle = clients.find((client) => client.node === cargo.client);
+  if (handle === undefined || !opensSession(effect.packet, cargo)) return;
+
+  // A session needs no particular learner, except for the client's own server.
+  const learner = link.ends[0].node;
+  const isNeeded = link.port !== QUORUM_PORT || peek(world.parts, handle.client).server === learner;
+  if (isNeeded) heldSessions.set(handle.node, blocker);
 }
 
 /**
@@ -66,6 +102,15 @@ export function explainBlockedPacket(
 export function explainClientTimeout(scene: Scene, event: number): Cause | null {
   const blocker = scene.catches.clientBlockers.get(event);
   return blocker === undefined ? null : blame(scene, blocker, blocker.note.port !== QUORUM_PORT);
+}
+
+/** Why a client had no session for a request that failed in this event; null unless a caught packet held it up. */
+export function explainBlockedSession(scene: Scene, client: number, event: number): Cause | null {
+  const blocker = scene.catches.sessionBlockers.get(event);
+  if (blocker === undefined) return null;
+
+  const because = blame(scene, blocker, cargoOf(blocker.note).client !== client);
+  return causeOf('session-held', { client: scene.names.node(client) }, { because });
 }
 
 function blame(scene: Scene, caught: Catch, blockedOthers: boolean): Cause {

@@ -12,7 +12,7 @@ import { needsLeaderToResume } from '../../zookeeper/server/connect-request.ts';
 import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { faultsAmong, isCut, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { explainMissingAcks } from './acks.ts';
-import { explainClientTimeout } from './caught-packets.ts';
+import { explainBlockedSession, explainClientTimeout } from './caught-packets.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { Reply } from './changes.ts';
 import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
@@ -189,11 +189,12 @@ export function accountForUnsent(scene: Scene, { node, event, note }: Reply, isN
     findNotes(scene, 'established').some((each) => each.event < event);
   const why = hasConnected ? 'disconnected' : isServed ? 'unconnected' : 'no-server';
   const then = rewindScene(scene, event);
-  const { cause: because, steps } =
+  const { cause, steps } =
     then === null || why === 'no-server'
       ? { cause: null, steps: connectionHistory(scene, node) }
       : accountForConnection(then, node);
 
+  const because = (why === 'unconnected' ? explainBlockedSession(scene, node, event) : null) ?? cause;
   const request = isNamed ? truncateText(operationText(note.operation)) : null;
   return { cause: causeOf('unsent', { client: scene.names.node(node), request, event, why }, { because }), steps };
 }

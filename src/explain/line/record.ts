@@ -70,7 +70,7 @@ export function makeLineRecord(): LineRecord {
     evidence,
     commits,
     requests,
-    catches: { blocking: [], clientBlockers: new Map() },
+    catches: { blocking: [], clientBlockers: new Map(), heldSessions: new Map(), sessionBlockers: new Map() },
     owners: new Map(),
     failedConnects: [],
     watchNotes: [],

@@ -138,6 +138,8 @@ export const CLIENT_WORDINGS = {
     because && `it could reach only ${joinFirstFew(f.servers)}, and ${because}`,
   'unknown-server': (f: Client & { servers: readonly string[] }) => `${f.client} knows only ${joinFirstFew(f.servers)}`,
   connecting: (f: Client, { because }: Context) => because && `${f.client} couldn't connect, because ${because}`,
+  'session-held': (f: Client, { because }: Context) =>
+    because && `${f.client}'s new session was held up, because ${because}`,
   'client-ahead': (f: Connection & { seen: string; last: string }) =>
     `${f.server} refused ${f.client}, which had seen a later zxid than ${f.server}'s last one (${f.seen} against ${f.last})`,
   'none-serving': (f: Client) => `no server that ${f.client} could reach was serving`,
