@@ -10,7 +10,7 @@ import type { Notification, QuorumPacket } from '../zookeeper/zab/packet.ts';
 import { voteBeats } from '../zookeeper/zab/vote.ts';
 import type { FaultKind } from './narration/network.ts';
 import { describeResult, operationText } from './narration/operations.ts';
-import { timeSpanText } from './time.ts';
+import { tenthsText, timeSpanText } from './time.ts';
 
 export type RowWords = readonly [name: string, detail: string];
 type Names = readonly string[];
@@ -31,7 +31,6 @@ export const PHASE_WORDS = {
   sync: ['Sync', 'copy the leader’s history'],
   after: ['Afterward', ''],
   'no-quorum': ['No quorum possible', ''],
-  timeout: ['Waiting for syncLimit', ''],
 } as const;
 
 export const LINE_TEXT = {
@@ -85,7 +84,9 @@ export const WAIT_TEXT = {
   notListening: (leader: string): string => `waiting for ${leader} to listen`,
   unreachable: (leader: string): string => `trying to connect to ${leader}`,
   followers: (leader: string): string => `${leader} waits for followers`,
-  unnoticed: (server: string, limit: string | undefined): string => `until ${server} notices${because(limit ?? null)}`,
+  beforeElection: (server: string, limit: string | undefined): string =>
+    limit === undefined ? `until ${server} starts an election` : `until ${server} gives up (${limit})`,
+  since: (at: number): string => `since ${tenthsText(at)}`,
   silence: (client: string): string => `no heartbeat from ${client}’s session`,
   until: (node: string): string => `waiting for ${node}`,
   disk: (server: string): string => `${server} waits for its disk`,

@@ -73,7 +73,7 @@ const SYNC_REASONS: Readonly<Record<string, string>> = {
 export const JOIN_TITLES = {
   calledOff: { title: 'The election is called off', summary: 'The old leader has its quorum back.' },
   electing: (winner: string | null, fault: string | undefined): Heading => ({
-    title: winner === null ? 'The servers look for a leader' : `${winner} is elected`,
+    title: winner === null ? 'The election is undecided' : `${winner} is elected`,
     summary: `${fault === undefined ? '' : `${fault}. `}No new leader serves yet.`,
   }),
   takeover(winner: string, old: string | null, tookUs: number, fault = 'the election began'): Heading {

@@ -66,7 +66,7 @@ suite('browser', findChromium(), (chromium) => {
       const before = await tabs();
       await button(page, 'Isolate the leader').click();
       await page.locator('[aria-current=step]').getByText('You isolated s3').waitFor();
-      await caption(page, /nobody has noticed yet\. The run is paused/).waitFor();
+      await caption(page, /s3 has lost its quorum\. The run is paused/).waitFor();
       await play(page);
       await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor();
       await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);

@@ -40,9 +40,9 @@ test.for([
   ['ack-before-fsync', /s3 recovers only through 1\.2, although it had acked 1\.3\. s2 comes back without 1\.3 too/],
   [
     'zookeeper-3598',
-    /^A server applied a transaction twice[^]*s1 applied 1\.3 twice\. No client notices[^]*applied twice$/,
+    /^A server applied a transaction twice[^]*s1 applied 1\.3 twice\. No request fails[^]*applied twice$/,
   ],
-  ['pr-2111', /null pointer\)\. Then s1 stops following, and doesn't serve clients until .* No client notices/],
+  ['pr-2111', /null pointer\)\. Then s1 stops following, and doesn't serve clients until .* No request fails/],
   ['out-of-order-commit', /Later, .* \(I-LOSS\)/],
   ['zookeeper-1277', /Later, alice's set \/a 3 fails with CONNECTIONLOSS/],
   ['zookeeper-4646', /alice gets CONNECTIONLOSS, but the request takes effect/],

@@ -205,7 +205,7 @@ test.for([
   [[{ network: { latency: '50ms' } }, 40, { network: { latency: '100ms' } }], /delay\)\. Writes took up to 60\d ms\./],
   [[{ disk: { server: 's2', fail: 'fsync' } }, 8, { kill: 's1' }], /^You killed s1\./],
   [[BREAK_DNS, { restart: 's1' }, 8], /s1 exited because of an error/],
-  [[{ clock: { server: 's3', speed: '10%' } }, ISOLATE, 20], /s3 hadn’t noticed being cut off/],
+  [[{ clock: { server: 's3', speed: '10%' } }, ISOLATE, 20], /s3 was cut off, but serving/],
   [[{ expire: 'alice' }, { 'power-loss': 's3' }, 40], /expiry wasn’t committed for alice/],
   [[{ expire: 'alice' }], /was lost\.$/],
   [[traffic({ rate: '0/s' }), 2, ISOLATE], /No write was possible for [\d.]+ s\./],
@@ -264,26 +264,24 @@ test('Why? names the earlier fault, the lost quorum, and the repair', () => {
 });
 
 test.for([
-  [{ cut: 'all except s3 > s3' }, 'timeout'],
-  [{ pause: 's3' }, 'timeout'],
-  [{ kill: 's3' }, 'election'],
-] as const)('the outage after %j starts with the phase %s', ([line, phase]) => {
-  expect(cardOf(playToCard([line])).parts[0]?.phase).toBe(phase);
-});
+  [{ pause: 's3' }, true],
+  [{ kill: 's3' }, false],
+] as const)(
+  "after %j, the card's first row names syncLimit only if the winner waited it out",
+  ([line, isAfterSyncLimit]) => {
+    expect(cardOf(playToCard([line])).parts[0]).toMatchObject({ until: 'election', isAfterSyncLimit });
+  },
+);
 
-test('with simple timing, a leader that hears nothing keeps pinging, so its own timeout comes first', () => {
-  const session = openAtFault(undefined, (text) => `${text.replace(/^timing: .*$/m, '')}\ntiming: simple\n`);
-  expect(cardOf(playToCard([{ cut: 'all except s3 > s3' }], session)).parts[0]?.phase).toBe('leader-timeout');
-});
-
-test('with realistic timing, the card of a short partition names the wait for TCP', () => {
-  const { parts } = cardOf(playToCard([{ partition: [['s1'], ['s2']] }, 4, { heal: 'all' }]));
-  expect(parts.map(({ phase }) => phase)).toEqual(expect.arrayContaining(['no-quorum', 'backoff']));
+test('an outage without an election has no rows, but its card tells the time without a quorum', () => {
+  const card = cardOf(playToCard([{ partition: [['s1'], ['s2']] }, 4, { heal: 'all' }]));
+  expect(card.parts).toEqual([]);
+  expect(listRemarks(card)).toContain('No quorum was possible for 4 s.');
 });
 
 test('a restart of the leader that takes time has a card with its election', async () => {
   const session = playToCard([{ restart: { server: 's3', initLimit: 30 }, for: '20s' }]);
-  expect(cardOf(session).parts[0]?.phase).toBe('election');
+  expect(cardOf(session).parts[0]?.until).toBe('election');
   await checkCard('timed restart', session);
 });
 

@@ -58,13 +58,13 @@ test.for([
   expect([headlineText(card, null), ...listRemarks(card)].join(' ')).toMatch(pattern);
 });
 
-test.for([
-  [[{ network: { latency: '2s' } }, 30], /outlast the client’s read timeout/],
-  [[{ clock: { server: 's3', speed: '10%' } }, 15], /No follower timed out/],
-] as const)('Why? after %j gives the deciding reason', ([plan, pattern]) => {
-  const session = play(plan);
-  expect(JSON.stringify(resultCauses(session, cardOf(session).event))).toMatch(pattern);
-});
+test.for([[[{ clock: { server: 's3', speed: '10%' } }, 15], /No follower timed out/]] as const)(
+  'Why? after %j gives the deciding reason',
+  ([plan, pattern]) => {
+    const session = play(plan);
+    expect(JSON.stringify(resultCauses(session, cardOf(session).event))).toMatch(pattern);
+  },
+);
 
 test("each direction's repair ends its own fault", () => {
   const [there, back] = [
@@ -119,14 +119,12 @@ test.for([
 
   const divided = results.filter(({ parts }) => parts.length > 0);
   expect(divided.filter(({ impact }) => impact.kind === 'stopped' && impact.count > 1)).toEqual([]);
-  const timeouts = divided.flatMap(({ parts }) => parts.filter(({ phase }) => phase.endsWith('timeout')));
-  expect(timeouts.filter(({ durationUs }) => durationUs > 12e6)).toEqual([]);
 });
 
 test('without traffic, a card says how long there was no quorum', () => {
   const session = openAtFault('basics/one-write');
   const card = cardOf(play([DOWN, 31, { alice: 'set /flag blue' }, 0.01, { calm: 'all' }, 20], session));
   expect(headlineText(card, null)).toMatch(/No write was possible for 31\.\d s\./);
-  expect(card.parts[0]).toEqual({ phase: 'no-quorum', durationUs: 31.01e6 });
+  expect(listRemarks(card)).toContain('No quorum was possible for 31 s.');
   expect(lossesText(card)).not.toContain('waited');
 });

@@ -144,6 +144,7 @@ test('only the repair that made a quorum possible says so', () => {
     [5, { start: 's2' }],
   ] as const;
   expect(listRemarks(cardsOf(play(clicks, 12))[0]!)).toEqual([
+    'No quorum was possible for 2 s.',
     '1 s after s1 was killed, you started s1.',
     '2 s after s2 was killed, you started s2, which made a quorum possible again.',
   ]);

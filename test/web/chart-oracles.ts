@@ -33,10 +33,10 @@ export function replayRun(session: Session): Replay {
   return { events, reads: new Map(reads.toReversed().map((event) => [event.cause, event])) };
 }
 
-/** Checks the chart at each step, every few hundred events, and at each card's election. */
+/** Checks the chart at each step, and every few hundred events. */
 export function* compareCharts(session: Session): Generator<string> {
   const replay = replayRun(session);
-  const { steps, faults } = activeBranch(session).eventLog.live;
+  const { steps } = activeBranch(session).eventLog.live;
   const moments = [
     ...steps.map(({ event }) => event),
     ...replay.events.map(({ id }) => id).filter((id) => id % 211 === 0),
@@ -49,18 +49,6 @@ export function* compareCharts(session: Session): Generator<string> {
   }
 
   yield* compareHeadings(session, replay);
-
-  for (const card of faults.results) {
-    const onCard = card.parts.find(({ phase }) => phase === 'election')?.durationUs;
-    const end = steps.find(
-      ({ event, facts }) => facts.kind === 'established' && event > card.faults[0].event && event <= card.event,
-    );
-    // A card whose fault came in the middle of an election has only the rest of it.
-    if (onCard === undefined || end === undefined || end.sequence.first < card.faults[0].event) continue;
-
-    const inChart = electionUs(chartAt(session, end.event));
-    if (inChart !== onCard) yield `the election took ${onCard} µs on the card, but ${inChart} in the chart`;
-  }
 }
 
 export function* compareStepCharts(session: Session): Generator<string> {

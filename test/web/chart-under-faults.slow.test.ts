@@ -95,9 +95,10 @@ test('a leader that decides without waiting for a quorum’s votes is elected to
 test('settling on a leader that’s stepping down doesn’t elect it', () => {
   const session = playTo(openGroup(5, 8), 3, { disk: { server: 's5', full: true } });
   stepUntil(session, ({ stage }) => stage.election.ballots.length > 0);
-  stepUntil(session, () => chartOf(session).lines.some(({ name, role }) => name === 's5' && role === 'leader'));
+  stepUntil(session, () => chartOf(session).rows.some(({ phase }) => phase === 'discovery'));
 
-  expect(chartOf(session).title).toBe('The servers look for a leader');
+  const { title, lines } = chartOf(session);
+  expect([title, lines.filter(({ role }) => role === 'leader')]).toEqual(['The election is undecided', []]);
 });
 
 test.for([
@@ -122,7 +123,7 @@ test('a server that another one only takes for the leader doesn’t win', () => 
 
 test('a candidate that dies with a quorum’s votes isn’t elected', () => {
   const session = playTo(playTo(openGroup(5), 3, { kill: 'leader' }), 3.1, { kill: 's4' });
-  expect(chartOf(playTo(session, 3.3)).title).toBe('The servers look for a leader');
+  expect(chartOf(playTo(session, 3.3)).title).toBe('The election is undecided');
 });
 
 test('a latecomer whose handshake fails only tries to join', () => {

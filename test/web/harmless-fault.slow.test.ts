@@ -38,7 +38,7 @@ async function explain(seed: number, extra: string) {
     ...new Set(out.match(/s\d left the quorum.*|disconnected because .*/g)),
     ...turns.slice(-EXPLAINED_MAX).map(({ event }) => wording(mainCauses(session, event))),
     ...cards.map(
-      ({ event, parts }) => `${parts.map(({ phase }) => phase).join()}: ${wording(resultCauses(session, event))}`,
+      ({ event, parts }) => `${parts.map(({ until }) => until).join()}: ${wording(resultCauses(session, event))}`,
     ),
   ];
 

@@ -63,7 +63,7 @@ test("a result doesn't credit a repair that a long election followed, and says w
 
   const card = activeBranch(session).eventLog.live.faults.results.at(-1)!;
   expect(headlineText(card, null)).not.toContain('resumed');
-  expect(card.parts.find(({ phase }) => phase === 'election')!.durationUs).toBeGreaterThan(10e6);
+  expect(card.parts.find(({ until }) => until === 'leader')!.durationUs).toBeGreaterThan(10e6);
   expect(listRemarks(card).join(' ')).toMatch(/s1 hadn’t heard s2’s vote, and s2 would send it again only after/);
 });
 

@@ -126,7 +126,7 @@ test('a leader whose disk fails steps down because of that disk, and hasn’t lo
   expect(allCauses(session, event).filter(({ isDecisive }) => isDecisive)).toMatchObject([{ at: 3_000_000 }]);
 
   goTo(session, event);
-  expect(statusCaptions(frameAt(session, NOTHING))[0].text).toContain('s3 no longer leads, but nobody has noticed');
+  expect(statusCaptions(frameAt(session, NOTHING))[0].text).toContain('s3 no longer leads.');
 });
 
 test('a lost quorum is traced to a voter’s failed disk too', () => {

@@ -254,7 +254,7 @@ describe('in random runs', () => {
             each.name === first?.name && each.note.state === 'CONNECTED' && each.at >= leaderAt && each.at <= first.at,
         );
 
-        if (parts.some(({ phase }) => phase === 'reconnect')) claim(hasReconnected, parts);
+        if (parts.some(({ until }) => until === 'client')) claim(hasReconnected, parts);
         if (impact.kind !== 'stopped') continue;
 
         const then = {
@@ -396,10 +396,10 @@ describe('in random runs', () => {
           // Each client writes at least once a second, so a stall begins within a second of the last success.
           claim(impact.durationUs <= total && impact.durationUs >= longest - 1.01e6, [impact, longest]);
 
-          // The parts add up to the headline, except for the moment in which news of a crash travels.
+          // The parts add up to a downtime. A stall lasts until the first answer.
           const { from, to } = result.downtime ?? impact.longest;
           const restUs = parts.reduce((rest, part) => rest - part.durationUs, to - from);
-          claim(parts.length === 0 || (restUs >= 0 && restUs < 2000), [parts, from, to]);
+          claim(parts.length === 0 || (result.downtime === null ? restUs >= 0 : restUs === 0), [parts, from, to]);
         } else if (impact.kind === 'still-stopped') claim(gaps.at(-1)! >= 1e6, impact);
         else {
           claim(

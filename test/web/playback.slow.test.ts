@@ -97,10 +97,10 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
   );
 
   const result = stateOf(session).live.results[0]!;
-  expect(result.parts.map((part) => partLabel(part, result))).toEqual([
-    'The followers waited out syncLimit',
-    'The servers elected s2 and synchronized',
-    'The first client reconnected',
+  expect(result.parts.map(partLabel)).toEqual([
+    'Until s2 began an election, after syncLimit',
+    'Until s2 led',
+    'Until alice was back',
   ]);
 
   expect(lossesText(result)).toMatch(/^\d+ writes failed, and \d+ got no answer.*\. bob lost its session\.$/);
@@ -154,7 +154,7 @@ test("after an early heal, the followers' whole wait is one part of the card", (
 
   wait(session, 10);
   const result = stateOf(session).live.results[0]!;
-  expect(partLabel(result.parts[0]!, result)).toBe('syncLimit ran out before TCP retransmitted');
+  expect(partLabel(result.parts[0]!)).toMatch(/began an election, after syncLimit$/);
   expect(result.parts[0]!.durationUs).toBeGreaterThan(9.5e6);
   expect(cardOf(session)).not.toContain('TCP retransmitted');
 });
@@ -202,7 +202,7 @@ test("on a flaky network, the card's first client reconnects when Story says so"
   const back = activeBranch(session).eventLog.live.steps.find(
     ({ sequence, index }) => sequence.topic === 'connection' && index === 2,
   )!;
-  expect(parts.slice(-2).map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
+  expect(parts.slice(-2).map(({ until }) => until)).toEqual(['leader', 'client']);
   expect(parts.reduce((at, { durationUs }) => at + durationUs, downtime!.from)).toBe(back.at);
 });
 
@@ -366,7 +366,7 @@ test('a repair replaces a card that said writes were still stopped', () => {
   wait(session, 10);
   const { results } = stateOf(session).live;
   expect(results).toMatchObject([{ isSettled: true, impact: { kind: 'stopped' } }]);
-  expect(results[0]!.parts.map(({ phase }) => phase)).toContain('no-quorum');
+  expect(results[0]!.noQuorumUs).toBeGreaterThan(0);
 });
 
 test('a long timeout is sped up to fit, and so is a long wait in a script', () => {

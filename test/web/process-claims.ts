@@ -146,9 +146,9 @@ const CLAIMS: readonly (readonly [RegExp, (evidence: Evidence, ...parts: string[
     (e, path) => isOwner(e, path, 'its own') && e.changes.findLast((c) => c.path === path)?.kind !== 'delete',
   ],
   [
-    /^P (learns that|concludes)/g,
+    /^P (is told that|concludes)/g,
     (e, how) =>
-      e.here.some((note) => note.type === 'client-expired' && (note.by === 'server') === (how === 'learns that')),
+      e.here.some((note) => note.type === 'client-expired' && (note.by === 'server') === (how === 'is told that')),
   ],
   [
     /^P’s (old |)session expires(?:, so ZooKeeper deletes ([^\s.]+))?/g,

@@ -57,7 +57,7 @@ test.for([3, 5])(
 
 test('a destroyed leader is missed only later, and a menu then removes it from the voters', () => {
   const session = playTo(openGroup(), 3, { remove: 's3' });
-  expect(captionOf(session)).toBe('s3 is gone for good, but nobody has noticed yet.');
+  expect(captionOf(session)).toBe('s3 is gone for good.');
 
   const [first] = faultMenu(frameAt(session, NOTHING).stage).flat();
   expect(first!.label).toBe('Remove s3 from the ensemble');

@@ -79,11 +79,11 @@ test.for([3, 5])(
 );
 
 test.for([
-  [3, [{ kill: 's3' }], 3, /^s3 is down, but nobody has noticed/],
+  [3, [{ kill: 's3' }], 3, /^s3 is down\./],
   [3, [{ kill: 's3' }], 3.001, /^The servers are waiting for a leader with a quorum/],
-  [3, [{ stop: 's3' }], 3, /^s3 is shutting down, but nobody has noticed/],
-  [3, [{ pause: 's3' }], 3, /^s3 is paused, but nobody has noticed/],
-  [3, [{ isolate: 's3' }], 3, /^s3 has lost its quorum, but nobody has noticed/],
+  [3, [{ stop: 's3' }], 3, /^s3 is shutting down\./],
+  [3, [{ pause: 's3' }], 3, /^s3 is paused\./],
+  [3, [{ isolate: 's3' }], 3, /^s3 has lost its quorum\./],
   [3, [{ kill: 'bob' }], 9, /^s3 leads\. bob’s session will expire/],
   [3, [{ remove: 's1' }], 25, /^s3 leads, but s1 is gone for good\. One more failure/],
   [5, [{ isolate: 's1' }, { isolate: 's2' }], 6, /^Writes are stuck\. s5 leads\. s1 and s2 will/],

@@ -48,9 +48,10 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
   const established = logOf(session).entries.findLast(({ notes }) => notes.some(({ type }) => type === 'established'))!;
   const inMessages = electionUs(chartAt(session, established.event));
 
-  expect(card.parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
-  expect(Math.abs(card.parts[0]!.durationUs - (established.at - second * 1e6))).toBeLessThan(2000);
-  expect(inMessages).toBe(card.parts[0]!.durationUs);
+  expect(card.parts.map(({ until }) => until)).toEqual(['election', 'leader', 'client']);
+  const ledAfterUs = card.parts[0]!.durationUs + card.parts[1]!.durationUs;
+  expect(ledAfterUs).toBe(established.at - Math.round(second * 1e6));
+  expect(Math.abs(inMessages - ledAfterUs)).toBeLessThan(2000);
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 
@@ -59,7 +60,7 @@ test('an outage lasts from the first kill if the next leader is killed before an
   playTo(playTo(session, 3.45, { kill: 'leader' }), 12);
   const { downtime, parts } = cardOf(session);
   expect(downtime?.from).toBe(3.1e6);
-  expect(parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
+  expect(parts.map(({ until }) => until)).toEqual(['election', 'leader', 'client']);
   expect(frameAt(session, ALL).timeline!.stalls).toMatchObject([downtime]);
 
   const { event } = logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!;

@@ -192,24 +192,15 @@ export function* compareOutages(session: Session, { live }: Frame): Generator<st
     if (parts.length === 0) continue;
 
     const totalUs = parts.reduce((sum, { durationUs }) => sum + durationUs, 0);
-    if (Math.abs(downtime.to - downtime.from - totalUs) > 10_000) {
-      yield "the card's phases don't add up to its headline";
-    }
+    if (totalUs !== downtime.to - downtime.from) yield "the card's rows don't add up to its headline";
 
-    const winner = winners.at(-1);
-    if (winner === undefined) continue;
-
-    // The election covers at least the winner's way from its victory, and at most the time since the first server
-    // reacted.
-    const electionUs = parts.find(({ phase }) => phase === 'election')?.durationUs ?? 0;
-    const victory = notesOfType(session, 'elected').findLast(
-      (each) => each.node === winner.node && each.event < winner.event,
-    )!;
-    const reactions = [...notesOfType(session, 'left-role'), ...notesOfType(session, 'election-started')];
-    const firstReaction = Math.min(...reactions.map(({ at }) => at).filter((at) => at >= downtime.from));
-    const wasHeldUp = parts.some(({ phase }) => phase === 'no-quorum');
-    if (!wasHeldUp && (electionUs < winner.at - victory.at || electionUs > winner.at - firstReaction)) {
-      yield `the card's election takes ${electionUs} µs`;
+    let at = downtime.from;
+    for (const { until, name, durationUs } of parts) {
+      at += durationUs;
+      const type = ({ election: 'election-started', leader: 'established', client: 'client-state' } as const)[until];
+      const isIt = (each: { at: number; node: number }): boolean =>
+        each.at === at && session.cursor.ensemble.world.nodes[each.node]!.name === name;
+      if (!notesOfType(session, type).some(isIt)) yield `a row of the card ends where ${name} has no ${type}`;
     }
   }
 }

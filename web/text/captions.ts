@@ -197,7 +197,7 @@ export function conditionText(condition: Condition, time: number): string {
     case 'standstill':
       return describeStandstill(condition.cause).replaceAll("'", '’');
     case 'unnoticed':
-      return `${condition.leader} ${LEADER_LOSSES[condition.why]}, but nobody has noticed yet.`;
+      return `${condition.leader} ${LEADER_LOSSES[condition.why]}.`;
     case 'electing':
       if (condition.holdup !== null) return holdupText(condition.holdup, time);
       if (condition.favorite === null) return 'The servers are waiting for a leader with a quorum.';

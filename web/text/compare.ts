@@ -64,7 +64,7 @@ export const COMPARE_TEXT = {
   ownWrite: (zxid: string, write: string): string => `Its first write that the other run lacks is ${zxid}: ${write}`,
   subject: 'Subject',
   noRows: 'No differences here.',
-  nothing: 'has no further key events',
+  nothing: 'has no other key events',
   goTo: (event: number): string => (event === 0 ? 'Jump to the start' : `Jump to event ${formatCount(event)}`),
 } as const;
 

@@ -36,7 +36,7 @@ export function voteWordings(
   if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
 
   const figures = `${choice}: ${comparisonTag(comparison, true)}`;
-  const reason = comparison.isLoserOld ? 'old rival vote' : SHORT_REASONS[comparison.field];
+  const reason = comparison.outdated === null ? SHORT_REASONS[comparison.field] : 'an old vote';
   return [`votes ${figures}`, figures, `${choice}: ${reason}`, ...plain];
 }
 
@@ -45,13 +45,16 @@ export function voteCountText(votes: number, needed: number | null): string {
   return pluralize(votes, 'vote') + (needed === null ? '' : `, ${needed} needed`);
 }
 
+export const unreceivedVotesText = (votes: number, missing: number): string =>
+  `${pluralize(votes, 'vote')}, ${missing} not received`;
+
 /** What decided a server's latest comparison. A short one leaves out the candidates. */
 export function comparisonTag(comparison: VoteComparison, isShort: boolean): string {
   const { isAdopted, mine, theirs, field, isByOrder } = comparison;
   const [winner, loser] = isAdopted ? [theirs, mine] : [mine, theirs];
   const choice = `${winner.candidate} beats ${loser.candidate}`;
   const figures = `${{ epoch: 'epoch', zxid: 'zxid', sid: 'ID' }[field]} ${winner[field]} > ${loser[field]}`;
-  const reason = comparison.isLoserOld ? `${loser.candidate}’s vote is old` : figures;
+  const reason = comparison.outdated === null ? figures : `${comparison.outdated}’s vote is old`;
   if (!isByOrder) return choice;
   return isShort ? reason : `${choice}: ${reason}`;
 }
@@ -106,6 +109,5 @@ export function electionProgressText(
   if (knowing.length > 0) {
     return `${knowing.join(', ')} ${knowing.length === 1 ? 'has' : 'have'} seen a quorum for ${candidate}.`;
   }
-  if (votes >= needed) return `${candidate} has ${votes} votes, but no one knows it yet.`;
   return `${candidate} has ${pluralize(votes, 'vote')}, and needs ${needed}.`;
 }

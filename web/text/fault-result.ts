@@ -32,7 +32,7 @@ export const RESULT_TEXT = {
   hunt: 'Hunt from here',
   running: 'Its result card is counting the cost.',
   figures: 'Figures',
-  requests: 'Requests',
+  requests: { writes: 'Writes', reads: 'Reads' },
   before: 'Before any fault',
   during: 'During',
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
@@ -83,21 +83,24 @@ function quorumText(result: FaultResult): Emphasized | null {
   const isMeasured = impact.kind === 'stopped' || impact.kind === 'still-stopped';
   if (isMeasured || noQuorumUs <= (downtime === null ? 0 : downtime.to - downtime.from)) return null;
 
-  const lack = result.hasOneServer ? 'The only server wasn’t running' : 'No quorum was possible';
   const isFelt = impact.kind === 'interrupted' || impact.kind === 'slowed';
   const clients = isFelt ? ` ${serviceText({ ...result, downtime: null }).join('')}` : '';
-  return [`${lack} for `, timeSpanText(noQuorumUs), `.${clients}`];
+  return [`${lackText(result)} for `, timeSpanText(noQuorumUs), `.${clients}`];
+}
+
+function lackText({ hasOneServer }: FaultResult): string {
+  return hasOneServer ? 'The only server wasn’t running' : 'No quorum was possible';
 }
 
 /** The downtime lasts until a client is back, which a chart that ends with the takeover doesn't show. */
 function slowReturnText({ parts }: FaultResult): string {
-  const { durationUs = 0 } = parts.find(({ phase }) => phase === 'reconnect') ?? {};
+  const { durationUs = 0 } = parts.find(({ until }) => until === 'client') ?? {};
   return durationUs < SLOW_RETURN_US ? '' : ` That includes ${timeSpanText(durationUs)} until a client reconnected.`;
 }
 
 function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic, downtime } = result;
-  const requests = traffic === 'reads' ? 'Reads' : 'Writes';
+  const requests = RESULT_TEXT.requests[traffic];
   if (downtime !== null) {
     return ['No write was possible for ', timeSpanText(downtime.to - downtime.from), `.${slowReturnText(result)}`];
   }
@@ -192,7 +195,9 @@ export function listRemarks(result: FaultResult): string[] {
   // While a fault excuses an application, a rule that only has to hold eventually isn't news.
   const isExcused = result.application?.hasPrograms === true && result.application.broken === null;
   const rules = end.brokenRules.filter(({ kind }) => kind !== 'eventually' || !isExcused);
+  const isLackUntold = result.noQuorumUs > 0 && result.impact.kind !== 'still-stopped' && quorumText(result) === null;
   const remarks = [
+    isLackUntold && `${lackText(result)} for ${timeSpanText(result.noQuorumUs)}.`,
     ...rules.map((rule) =>
       rule.text === result.application?.broken?.subject
         ? `The last check found that ${rule.found}.`
@@ -208,7 +213,8 @@ export function listRemarks(result: FaultResult): string[] {
     ...groupByKey(discards, ({ zxids }) => zxids.join()).map(discardText),
     nonVoters.length > 0 && `${listText(nonVoters, 'server')} couldn’t vote.`,
     exited.length > 0 && `${listText(exited, 'server')} exited because of an error.`,
-    unaware.length > 0 && `${listText(unaware, 'server')} hadn’t noticed being cut off.`,
+    unaware.length > 0 &&
+      `${listText(unaware, 'server')} ${unaware.length === 1 ? 'was' : 'were'} cut off, but serving.`,
     spared.length > 0 && !isRunning && `The expiry wasn’t committed for ${listText([...new Set(spared)], 'client')}.`,
   ];
 
@@ -239,20 +245,9 @@ function discardText(alike: readonly [Discard, ...Discard[]]): string {
   return `${listText(names, 'server')} rejoined and discarded ${zxidsText(zxids)}, which ${zxids.length === 1 ? 'was' : 'were'} never committed.`;
 }
 
-export function partLabel({ phase, outlastsRepair }: OutagePart, { elected }: FaultResult): string {
-  if (outlastsRepair === true) return 'syncLimit ran out before TCP retransmitted';
-
-  return {
-    timeout: 'The followers waited out syncLimit',
-    'leader-timeout': 'The leader waited out syncLimit',
-    backoff: "TCP hadn't retransmitted yet",
-    unnoticed: 'No server had reacted yet',
-    'no-quorum': 'Too few servers were left for a quorum',
-    election:
-      elected === null ? 'The servers looked for a leader' : `The servers elected ${elected.name} and synchronized`,
-    reconnect: 'The first client reconnected',
-    answer: 'The first answer arrived',
-  }[phase];
+export function partLabel({ until, name, isAfterSyncLimit }: OutagePart): string {
+  const deed = { election: 'began an election', leader: 'led', client: 'was back' }[until];
+  return `Until ${name} ${deed}${isAfterSyncLimit ? ', after syncLimit' : ''}`;
 }
 
 /** What became of writes and sessions. The clients' waits are in Metrics, unless one of them is the card's only figure. */

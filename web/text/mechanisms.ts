@@ -7,7 +7,7 @@ import { isFaultVerb, type FAULT_WORDINGS } from './verb-wordings.ts';
 export const REASONS = {
   earlier: 'This earlier fault was still in effect.',
   quorumLost: 'Now too few servers are in contact for a quorum, so nothing can commit.',
-  quorumKept: 'The leader kept its quorum.',
+  quorumKept: 'The leader has a quorum even so.',
   quorumBack: 'Enough servers for a quorum are in contact again.',
   resumed: 'This is the first answer after the outage.',
   resumedAfterLongest: 'This is the first answer after the longest stop.',
@@ -15,9 +15,7 @@ export const REASONS = {
   refused: 'A server refuses any client that has seen a later zxid than its own.',
   nonVoters: (names: readonly string[]): string =>
     `${joinWithAnd(names)} ${names.length === 1 ? 'is' : 'are'} running, but can’t vote.`,
-  tooSlow:
-    'Writes still commit, but they outlast the client’s read timeout, which is two thirds of its session timeout.',
-  noTimeout: 'No follower timed out: each proposal restarts its timeout as a heartbeat would, and writes kept coming.',
+  noTimeout: 'No follower timed out: each proposal restarts its timeout as a heartbeat would.',
   loop: (turns: number): string =>
     `It tries again each time, and has dropped out ${formatCount(turns)} times in a row.`,
 } as const;

@@ -118,7 +118,7 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
       return {
         predicate: act.isAssumed
           ? 'concludes from the silence that its session has expired'
-          : 'learns that its session has expired',
+          : 'is told that its session has expired',
       };
     case 'expiry': {
       const unnoticed = act.deleted.length === 0 || act.isWatched ? '' : '. Nobody is watching';

@@ -28,7 +28,7 @@ export interface ChartRequest {
   readonly seen?: number;
   /** The selected transaction, whose write is drawn wherever the cursor is. */
   readonly zxid?: number;
-  /** The event of a step. Only that step's exchange is drawn, if it has one. */
+  /** The event of Story's step. Only that step's exchange is drawn, if it has one. */
   readonly step?: number;
   readonly unfolded?: readonly string[];
   /** During playback, how much virtual time a write stays for. */
@@ -54,7 +54,7 @@ const indexes = new WeakMap<EventLog, ExchangeIndex>();
 
 export function chartAtCursor(session: Session, request: ChartRequest): ChartResult {
   const { begun = 0, seen = 0, zxid = 0, step = 0, unfolded = [], holdUs = 0 } = request;
-  const source = chartSource(session, seen);
+  const source = chartSource(session, seen, request.step !== undefined);
   const { eventLog, cursor } = source;
   const index = indexOf(source);
 
@@ -76,7 +76,7 @@ export function chartAtCursor(session: Session, request: ChartRequest): ChartRes
 
 /** A lesson's handshake figure, from the event `since` up to the cursor. */
 export function handshakeAtCursor(session: Session, since: number): HandshakeBlock[] {
-  const source = chartSource(session, 0);
+  const source = chartSource(session, 0, false);
   return handshakeBlocks(indexOf(source).exchanges, source, since);
 }
 
@@ -91,14 +91,15 @@ function spanOf(exchange: Exchange | undefined): ExchangeSpan | null {
   return exchange === undefined ? null : { begun: exchange.event, end: (exchange.messages.at(-1) ?? exchange).event };
 }
 
-/** A lesson or a question shows nothing beyond the cursor, or beyond `seen`, even after a rewind. */
-function chartSource(session: Session, seen: number): ChartSource {
+/** Story, a lesson, or a question shows nothing beyond the cursor, or beyond `seen`, even after a rewind. */
+function chartSource(session: Session, seen: number, isInStory: boolean): ChartSource {
   const { simulation, eventLog, run } = activeBranch(session);
   const { ask, beats } = run.scenario.document;
   const { trace } = checkpointsOf(simulation);
   const cursor = { event: cursorEvent(session), at: session.time };
   const head = simulation.ensemble.world.events;
-  const last = ask === undefined && beats === undefined ? head : Math.min(head, Math.max(cursor.event, seen));
+  const looksAhead = !isInStory && ask === undefined && beats === undefined;
+  const last = looksAhead ? head : Math.min(head, Math.max(cursor.event, seen));
   const { ensemble } = last === cursor.event ? session.cursor : simulation;
 
   let packets: Map<number, InFlight> | undefined;

@@ -1,9 +1,10 @@
 /** Stretches of time, each with what it was spent on. */
 
 import { firstIndexBeyond } from '../../base/binary-search.ts';
-import type { OutagePhase } from '../../view/live/outage-parts.ts';
 
 /**
+ * timeout, leader-timeout: syncLimit was running out on a follower, or on the leader.
+ * leaderless: there was no working quorum, and nothing more is known.
  * queue: a thread worked on it, or on something ahead of it.
  * timer: a thread slept, or waited for something that didn't come.
  * session: that thread was the one that times sessions out.
@@ -16,7 +17,13 @@ import type { OutagePhase } from '../../view/live/outage-parts.ts';
  * other: the run doesn't show what the wait was for.
  */
 export type TimeUse =
-  | OutagePhase
+  | 'timeout'
+  | 'leader-timeout'
+  | 'no-quorum'
+  | 'election'
+  | 'leaderless'
+  | 'backoff'
+  | 'reconnect'
   | 'network'
   | 'disk'
   | 'queue'

@@ -14,7 +14,7 @@ const USE_TEXT: Readonly<Record<TimeUse, string>> = {
   cut: 'behind a cut',
   timeout: 'while the followers waited out syncLimit for a silent leader',
   'leader-timeout': 'while the leader waited out syncLimit for silent followers',
-  unnoticed: 'without a working leader, before any server reacted',
+  leaderless: 'without a working leader',
   'no-quorum': 'with too few servers for a quorum',
   backoff: "waiting for TCP's next retransmission after the network healed",
   election: 'in the election and synchronization',

@@ -1,6 +1,5 @@
 /** Repeats a run up to the end of one wait, and finds out where that wait's time went. */
 
-import { notesOf } from '../../actions/note.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -12,15 +11,10 @@ import { nodeOf } from '../../kernel/node-index.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
-import { electionStep } from '../../view/live/election-steps.ts';
-import { describeAction, isFaultOrRepair, type FaultAction } from '../../view/live/fault-actions.ts';
-import { outageSpans, recordSyncTimeout, type SyncTimeout } from '../../view/live/outage-parts.ts';
-import { recordQuorumChange, type QuorumChange } from '../../view/live/quorum-changes.ts';
-import type { Step } from '../../view/live/steps.ts';
-import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { followCriticalPath, makePathLog, recordPathEvent, type CriticalPath, type Span } from './critical-path.ts';
+import { divideLeaderless, listBackoffs, makeOutageLog, recordOutageEvent, type OutageLog } from './outage-log.ts';
 import { clip, cover, lengthOf, sum, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
 
 export interface TimeSplit {
@@ -31,15 +25,6 @@ export interface TimeSplit {
    * `hardware`.
    */
   readonly busiest: { readonly resource: string; readonly share: number } | null;
-}
-
-/** What a result card divides an outage by. */
-interface OutageLog {
-  readonly faultSnapshots: FaultSnapshot[];
-  readonly actions: FaultAction[];
-  readonly steps: Step[];
-  readonly timeouts: SyncTimeout[];
-  readonly quorumChanges: QuorumChange[];
 }
 
 /** By resource: for how long it was busy, and up to when that's counted. */
@@ -53,7 +38,7 @@ const IDLE_USES: readonly TimeUse[] = [
   'reconnect',
   'timeout',
   'leader-timeout',
-  'unnoticed',
+  'leaderless',
   'election',
   'other',
 ];
@@ -62,7 +47,7 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const run = openRun(scenario, { ...options, traced: true });
   const { ensemble } = run;
   const path = makePathLog(span);
-  const outages: OutageLog = { faultSnapshots: [], actions: [], steps: [], timeouts: [], quorumChanges: [] };
+  const outages = makeOutageLog();
   const loads: Loads = new Map();
   const loadPeriod = { from: Math.min(span.from, span.to - LOAD_MIN_US), to: span.to };
   const leaderless: Piece[] = [];
@@ -75,7 +60,7 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
       deposed.set(at, listDeposedLeaders(ensemble, quorum.leader.node));
     }
 
-    track(leaderless, at, quorum === null ? { use: 'unnoticed', place: '' } : null);
+    track(leaderless, at, quorum === null ? { use: 'leaderless', place: '' } : null);
     if (span.client === null) return;
 
     track(disconnected, at, describeDisconnection(ensemble, span.client));
@@ -108,7 +93,7 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const busiest =
     resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
-  const covered = coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained);
+  const covered = coverWithOutages(coverWithBackoff(pieces, outages), awaited, outages, unexplained);
   const waiter = span.client === null ? '' : nodeOf(ensemble.world, span.client).name;
 
   // A paused client makes no progress, whatever the servers and the network do.
@@ -173,10 +158,8 @@ function markScheduled(piece: Piece, { client, endEvent }: Span, { actions }: Ou
 }
 
 /** If a timeout comes before TCP's retransmission, the wait's path shows only that timeout. */
-function coverWithBackoff(pieces: readonly Piece[], span: Span, outages: OutageLog): Piece[] {
-  const waits = outageSpans(span, outages).flatMap(({ from, to, phase }): Piece[] =>
-    phase === 'backoff' ? [{ from, to, use: phase, place: '' }] : [],
-  );
+function coverWithBackoff(pieces: readonly Piece[], outages: OutageLog): Piece[] {
+  const waits = listBackoffs(outages);
   return pieces.flatMap((piece) =>
     ['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece,
   );
@@ -188,12 +171,7 @@ function coverWithOutages(
   outages: OutageLog,
   unexplained: TimeUse,
 ): Piece[] {
-  const phases = leaderless
-    .flatMap((each) => outageSpans(each, outages))
-    .flatMap(({ from, to, phase }): Piece[] =>
-      phase === 'unnoticed' || phase === 'reconnect' ? [] : [{ from, to, use: phase, place: '' }],
-    );
-
+  const phases = leaderless.flatMap((each) => divideLeaderless(each, outages));
   const elections = phases.filter(({ use }) => use === 'election');
   const isTransfer = ({ use }: Piece): boolean => use === 'disk' || use === 'network';
   const transfers = pieces
@@ -205,7 +183,7 @@ function coverWithOutages(
 
   // While a follower on the path waits for its old leader, another server's election isn't what takes the time.
   const isSyncLimit = ({ use, to }: Piece): boolean =>
-    use === 'timer' && outages.timeouts.some(({ by, at }) => by === 'follower' && at === to);
+    use === 'timer' && outages.timeouts.some((each) => each.use === 'timeout' && each.to === to);
   const apartFromElections = phases.filter(({ use }) => use !== 'election');
   const overSyncLimit = leaderless.flatMap((each) => cover({ ...each, use: 'timeout' }, apartFromElections));
   const phasesOver = (piece: Piece): Piece[] => {
@@ -216,24 +194,6 @@ function coverWithOutages(
   return pieces
     .flatMap((piece) => (piece.use === 'other' ? cover({ ...piece, use: unexplained }, leaderless) : piece))
     .flatMap((piece) => cover(piece, phasesOver(piece)));
-}
-
-function recordOutageEvent(
-  { faultSnapshots, actions, steps, timeouts, quorumChanges }: OutageLog,
-  ensemble: Ensemble,
-): void {
-  const { record } = ensemble.world;
-  const { id: event, at } = record;
-  recordFaultSnapshot(faultSnapshots, ensemble);
-  recordQuorumChange(quorumChanges, ensemble);
-  for (const note of notesOf(record)) {
-    if (note.type === 'acted' && isFaultOrRepair(ensemble, note)) {
-      actions.push(describeAction({ faultSnapshots, live: { isUserActing: false, isChaosOn: false } }, ensemble, note));
-    }
-    recordSyncTimeout(timeouts, note, ensemble.world.record);
-    const step = steps.at(-1)?.event === event ? null : electionStep(steps, ensemble, note, false);
-    if (step !== null) steps.push({ event, at, ...step });
-  }
 }
 
 function describeDisconnection(ensemble: Ensemble, client: number): Pick<Piece, 'use' | 'place'> | null {

@@ -34,8 +34,7 @@ export function withAftermath(
 ): ExplanationStep[] {
   const { violation, ensemble } = replayed;
   const names = makeNameLookup(ensemble);
-  const others = violations.filter((each) => !needsAftermath(each));
-  const next = others.find(({ event }) => event > violation.event);
+  const next = violations.find((each) => !needsAftermath(each) && each.event > violation.event);
   const harm =
     next === undefined
       ? describeFailure(replayed, names)
@@ -43,10 +42,7 @@ export function withAftermath(
 
   return steps.map((step) => {
     if (step.kind !== 'violation') return step;
-    const sentences = [
-      ...serverSentences(replayed, step.node, names),
-      harm ?? describeQuiet(replayed, step.node, others),
-    ];
+    const sentences = [...serverSentences(replayed, step.node, names), harm ?? describeQuiet(replayed)];
     return { ...step, text: `${step.text} ${escapeControlChars(sentences.join(' '))}`.trim() };
   });
 }
@@ -90,20 +86,10 @@ function describeFailure({ history, violation }: ReplayedRun, names: NameLookup)
   return `Later, ${names.node(dropped.node)} loses its ${dropped.note.state === 'CLOSED' ? 'session' : 'connection'}.`;
 }
 
-function describeQuiet(
-  { history, violation, ensemble: { world, clients } }: ReplayedRun,
-  server: number,
-  others: readonly Violation[],
-): string {
+function describeQuiet({ history, violation, ensemble: { world } }: ReplayedRun): string {
   if (world.now === violation.at) return "The run ends here, so it doesn't show what this costs clients.";
 
-  const span = timeSpanText(world.now - violation.at);
   const isWaiting = history.requests.all.some(({ reply }) => reply === undefined);
-  if (isWaiting) return `No request fails in the next ${span}, but not all have a reply by then.`;
-
-  // An invariant is reported only once, so an earlier violation can hide a wrong reply.
-  const mayBeHidden = others.some(({ event }) => event < violation.event);
-  const states = clients.map(({ node }) => latestNote(history, 'client-state', node)?.note);
-  const isLockedOut = states.some((note) => note?.state === 'CONNECTING' && note.server === server);
-  return `No ${mayBeHidden || isLockedOut ? 'request fails' : 'client notices'} in the next ${span}.`;
+  const span = timeSpanText(world.now - violation.at);
+  return `No request fails in the next ${span}${isWaiting ? ', but not all have a reply by then' : ''}.`;
 }

@@ -246,7 +246,8 @@ function isSame(one: TraceRow, other: TraceRow): boolean {
 /** Whatever happens to come next in one run is no counterpart of an action in the other. */
 function rowAt(side: CompareSide, other: CompareSide, id: number): EventRow | null {
   const isAction = (each: CompareSide): boolean => eventIn(each, id)?.actor === 'input';
-  const isNarrated = side.eventLog.entries[countUpToEvent(side.eventLog.entries, id) - 1]?.event === id;
+  const entry = side.eventLog.entries[countUpToEvent(side.eventLog.entries, id) - 1];
+  const isNarrated = entry?.event === id && !entry.isRoutine;
   const event = isAction(other) && !isAction(side) && !isNarrated ? null : eventIn(side, id);
   return event === null ? null : eventRow(event, side.atHead, makeNameLookup(side.atHead));
 }

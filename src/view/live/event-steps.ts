@@ -23,7 +23,7 @@ import { stageViewModel } from '../stage/stage.ts';
 import { continuesRestart, ONE_CLICK_US } from './clicks.ts';
 import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
-import { tellDisconnection, tellGivingUp } from './hang-ups.ts';
+import { tellDisconnection, tellExpiryNotice, tellGivingUp } from './hang-ups.ts';
 import type { LiveHistory } from './history.ts';
 import { findSender } from './request-steps.ts';
 import { addStep, singleStep, type NextStep } from './steps.ts';
@@ -140,7 +140,8 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const texts = lines.map(
     ({ note, text }, i) => losses[i]?.text ?? tellGivingUp(eventLog, ensemble, note, names) ?? text,
   );
-  const sentence = subject + texts.join('; ');
+  const notice = lines[0] && tellExpiryNotice(ensemble, lines[0].note, names);
+  const sentence = notice ?? subject + texts.join('; ');
 
   // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in
   // between.

@@ -78,6 +78,17 @@ export function tellGivingUp(
   return describeGivingUp(limits, silent === null ? null : names.node(silent));
 }
 
+/**
+ * Returns a whole sentence if a server has just told a client that its session expired. A server can be wrong about
+ * that, as a deposed leader is.
+ */
+export function tellExpiryNotice({ world, clients }: Ensemble, note: EventNote, names: NameLookup): string | null {
+  const handle = clients.find(({ node }) => node === world.record.node);
+  if (handle === undefined || note.type !== 'client-expired' || note.by !== 'server') return null;
+
+  return `${names.node(peek(world.parts, handle.client).server)} tells ${handle.name} that its session has expired`;
+}
+
 function findSharedCause({ reason, departure }: ExplainedLoss): HangUpCause | null {
   if (departure !== undefined) return departure.note.role === 'LEADING' ? 'stepped-down' : 'no-leader';
   if (reason.why === 'paused' || reason.why === 'partitioned') return reason.why;

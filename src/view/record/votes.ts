@@ -5,6 +5,7 @@ import type { EventRecord } from '../../kernel/world.ts';
 
 export interface VoteEvent {
   readonly event: number;
+  readonly at: number;
   readonly node: number;
   readonly note: EventNote;
 }
@@ -20,6 +21,6 @@ const VOTE_NOTES = new Set<EventNote['type']>([
 
 export function recordVotes(votes: VoteEvent[], record: EventRecord): void {
   for (const note of notesOf(record)) {
-    if (VOTE_NOTES.has(note.type)) votes.push({ event: record.id, node: record.node, note });
+    if (VOTE_NOTES.has(note.type)) votes.push({ event: record.id, at: record.at, node: record.node, note });
   }
 }

@@ -1,6 +1,7 @@
 /** Tells a takeover or a rejoin: its votes, its quorums, its waits, and each learner's handshake. */
 
-import { findServer, nodeOfSid } from '../../ensemble/views.ts';
+import { peek } from '../../base/parts.ts';
+import { findServer, nodeOfSid, serverAt } from '../../ensemble/views.ts';
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { FACT_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
@@ -221,10 +222,14 @@ function explainPause(exchange: Exchange, next: Row, { names, eventLog, ensemble
   return { reason: describe(leader), waiters: [last.node] };
 }
 
-function describeWait(exchange: Exchange, { names, horizon }: ChartSource): string {
-  const last = listTurns(exchange, horizon.event).at(-1)?.note;
-  if (last?.type === 'elected') return WAIT_TEXT.handshake(names.server(last.leader));
-  return last?.type === 'quorum-agrees' ? WAIT_TEXT.finalize : WAIT_TEXT.votes;
+function describeWait(exchange: Exchange, { names, horizon, ensemble }: ChartSource): string {
+  const last = listTurns(exchange, horizon.event).at(-1);
+  if (last?.note.type === 'elected') return WAIT_TEXT.handshake(names.server(last.note.leader));
+  if (last?.note.type !== 'quorum-agrees') return WAIT_TEXT.votes;
+
+  // A vote that arrives during the final wait sends the server back to counting.
+  const { stage } = peek(ensemble.world.parts, serverAt(ensemble, last.node).refs.election);
+  return stage === 'looking' ? WAIT_TEXT.votes : WAIT_TEXT.finalize;
 }
 
 type Cast = Omit<Account, 'title' | 'summary'>;
@@ -243,27 +248,32 @@ function headTakeover(cast: Cast, exchange: Exchange, end: Moment | undefined, s
 
   const [departure] = notesOfType(exchange, 'left-role');
   const limit = departure?.event === exchange.event ? departure.note.limit?.name : undefined;
-  const isNoticedLate = fault !== null && exchange.at - fault.at >= LONG_US;
-  const unnoticed = isNoticedLate
-    ? [waitRow(fault.at, exchange, WAIT_TEXT.unnoticed(names.node(exchange.node), limit), [exchange.node])]
+  const isLate = fault !== null && exchange.at - fault.at >= LONG_US;
+  const leadIn = isLate
+    ? [waitRow(fault.at, exchange, WAIT_TEXT.beforeElection(names.node(exchange.node), limit), [exchange.node])]
     : [];
   const account = {
     ...cast,
-    rows: [...unnoticed, ...cast.rows],
+    rows: [...leadIn, ...cast.rows],
     principals: previous === undefined ? [] : [previous.node],
   };
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
   if (end === undefined) {
-    const elected = listWins(exchange, source).some(({ node }) => node === cast.leader) ? winner : null;
-    return { ...account, ...JOIN_TITLES.electing(elected, fault?.text), isUndecided: true };
+    // The others may have settled on a server that hasn't won, or that has given up since.
+    const win = listWins(exchange, source).findLast(({ node }) => node === cast.leader);
+    if (win === undefined || roleAt(eventLog.processes, win.node, source.horizon.event) !== 'elected') {
+      return { ...account, ...JOIN_TITLES.electing(null, fault?.text), leader: undefined, isUndecided: true };
+    }
+    return { ...account, ...JOIN_TITLES.electing(winner, fault?.text), titleAt: win.at, isUndecided: true };
   }
 
   if (winner === null || notesOfType(exchange, 'established').length === 0) {
-    return { ...account, ...JOIN_TITLES.calledOff };
+    return { ...account, ...JOIN_TITLES.calledOff, titleAt: end.at };
   }
 
-  return { ...account, ...JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text) };
+  const heading = JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text);
+  return { ...account, ...heading, titleAt: end.at };
 }
 
 function headRejoin(

@@ -1,11 +1,7 @@
-/**
- * Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a
- * heading of its own.
- */
+/** Divides a takeover or a rejoin into Zab's phases. A time without a possible quorum gets a heading of its own. */
 
-import { PHASE_WORDS } from '../../text/sequence-rows.ts';
+import { PHASE_WORDS, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
-import { outageSpans } from '../live/outage-parts.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { isSyncHeader } from './handshake-rows.ts';
@@ -20,7 +16,7 @@ interface PhaseChange {
 /** Puts a heading above the rows of each phase. The last one lasts until `end`. */
 export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment, source: ChartSource): Row[] {
   const own = protocolPhases(exchange, end, source);
-  const blocked = exchange.kind === 'takeover' ? blockedSpans(exchange, end, source) : [];
+  const blocked = exchange.kind === 'takeover' ? listSpansWithoutQuorum(exchange, end, source) : [];
   const times = [...own.map(({ at }) => at), ...blocked.flatMap(({ at, to }) => (to < end.at ? [at, to] : at))].sort(
     (a, b) => a - b,
   );
@@ -38,7 +34,11 @@ export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment
     const found = result.findIndex((row) => row.at > at || (row.at === at && row.kind === 'message'));
     const place = found === -1 ? result.length : found;
     const event = result[place]?.event ?? end.event;
-    result.splice(place, 0, makeRow('phase', { event, at }, PHASE_WORDS[phase], { durationUs, phase }));
+
+    // The quorum may have been lost before the chart begins. Its heading has the whole time, as the result card does.
+    const [name, detail] = PHASE_WORDS[phase];
+    const words = [name, at < exchange.at ? WAIT_TEXT.since(at) : detail] as const;
+    result.splice(place, 0, makeRow('phase', { event, at: Math.max(at, exchange.at) }, words, { durationUs, phase }));
   }
 
   // The phases end when the leader serves, although a straggler may still be waiting.
@@ -103,19 +103,15 @@ function protocolPhases(exchange: Exchange, end: Moment, source: ChartSource): P
   return changes;
 }
 
-function blockedSpans(
+function listSpansWithoutQuorum(
   exchange: Exchange,
   end: Moment,
   { eventLog: { live } }: ChartSource,
 ): (PhaseChange & { readonly to: number })[] {
-  const { actions, timeouts, quorumChanges } = live.faults;
-  const events = {
-    actions: entriesUpTo(actions, end.event),
-    timeouts: entriesUpTo(timeouts, end.event),
-    quorumChanges: entriesUpTo(quorumChanges, end.event),
-    steps: live.steps.filter(({ event, sequence }) => sequence.first === exchange.event && event <= end.event),
-  };
-  return outageSpans({ from: exchange.at, to: end.at }, events).flatMap(({ from, to, phase }) =>
-    phase === 'no-quorum' || phase === 'timeout' ? { at: from, to, phase } : [],
-  );
+  // Before the first quorum, the servers are only starting.
+  const changes = entriesUpTo(live.faults.quorumChanges, end.event);
+  return changes.flatMap(({ at, isPossible }, i) => {
+    const to = changes[i + 1]?.at ?? end.at;
+    return i === 0 || isPossible || to <= Math.max(at, exchange.at) ? [] : { at, to, phase: 'no-quorum' as const };
+  });
 }

@@ -30,6 +30,8 @@ export interface Row extends Moment {
 /** What a chart says. */
 export interface Account {
   readonly title: string;
+  /** The time of the event that a takeover's title names, if it names one. */
+  readonly titleAt?: number;
   readonly summary: string;
   readonly rows: readonly Row[];
   readonly isUndecided?: true;

@@ -72,6 +72,8 @@ export interface SequenceChart {
   readonly event: number;
   readonly at: number;
   readonly title: string;
+  /** The time of the event that a takeover's title names; null for any other title. */
+  readonly titleAt: number | null;
   readonly summary: string;
   /** Whether it's no longer what is happening at the cursor. */
   readonly isPast: boolean;
@@ -122,12 +124,13 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
   const canMerge = isJoin && rows.every(({ tense, fold }) => tense === 'past' && fold !== 'unfolded');
   const merged = canMerge ? placeMergedRows(account.rows, frame, source) : null;
 
-  const { title, summary, isUndecided = false } = account;
+  const { title, titleAt = null, summary, isUndecided = false } = account;
   return {
     kind,
     event,
     at,
     title,
+    titleAt,
     summary,
     isPast,
     isUndecided,

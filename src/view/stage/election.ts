@@ -38,8 +38,8 @@ export interface VoteComparison {
   readonly isByOrder: boolean;
   /** What gave that other result. */
   readonly overriddenBy?: VoteOverride;
-  /** Whether a vote lost by an epoch that its candidate has left behind. A new connection can bring such a vote. */
-  readonly isLoserOld: boolean;
+  /** The candidate that has left its vote's epoch behind; null if neither has. A new connection can bring such a vote. */
+  readonly outdated: string | null;
   /** Whether the server is still looking and still holds the vote that came out of this comparison. */
   readonly isCurrent: boolean;
 }
@@ -153,6 +153,7 @@ function comparisonsUpTo(
     ) {
       const { mine, theirs } = note;
       const isAdopted = note.type === 'vote-adopted';
+      const old = (isAdopted ? [mine, theirs] : [theirs, mine]).find((vote) => isOldVote(ensemble, vote));
       comparisons.push({
         event,
         node,
@@ -163,7 +164,7 @@ function comparisonsUpTo(
         isAdopted,
         field: mine.peerEpoch !== theirs.peerEpoch ? 'epoch' : mine.zxid !== theirs.zxid ? 'zxid' : 'sid',
         isByOrder: voteBeats(theirs, mine) === isAdopted,
-        isLoserOld: mine.peerEpoch !== theirs.peerEpoch && isOldVote(ensemble, isAdopted ? mine : theirs),
+        outdated: old === undefined ? null : names.server(old.leader),
         isCurrent: !changed.has(node) && ballots.some((ballot) => ballot.node === node),
       });
       if (isAdopted) changed.add(node);

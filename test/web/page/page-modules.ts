@@ -3,6 +3,7 @@
 import type * as Commands from '../../../web/panes/console/commands.ts';
 import type * as Rerun from '../../../web/panes/editor/rerun.ts';
 import type * as Actions from '../../../web/panes/ensemble/actions.ts';
+import type * as StoryContents from '../../../web/panes/story/contents.ts';
 import type * as Address from '../../../web/run/address.ts';
 import type * as Beat from '../../../web/run/beat.ts';
 import type * as Branches from '../../../web/run/branches.ts';
@@ -31,6 +32,7 @@ import type * as Store from '../../../web/store/store.ts';
 export type PageModules = typeof Commands &
   typeof Rerun &
   typeof Actions &
+  typeof StoryContents &
   typeof Address &
   typeof Beat &
   typeof Branches &
@@ -60,6 +62,7 @@ export const PAGE_MODULES = [
   'web/panes/console/commands.ts',
   'web/panes/editor/rerun.ts',
   'web/panes/ensemble/actions.ts',
+  'web/panes/story/contents.ts',
   'web/run/address.ts',
   'web/run/beat.ts',
   'web/run/branches.ts',

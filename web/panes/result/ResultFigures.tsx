@@ -49,7 +49,7 @@ export function ResultFigures(props: FiguresProps): ReactElement {
   return (
     <>
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
-      {comparison !== null && <Comparison {...comparison} />}
+      {comparison !== null && <Comparison {...comparison} traffic={result.traffic} />}
       {rows.length > 0 && (
         <ul className="result-ledger is-plain">
           {rows.map(([label, figure], i) => (
@@ -66,7 +66,7 @@ export function ResultFigures(props: FiguresProps): ReactElement {
 }
 
 function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement {
-  const { parts, elected } = result;
+  const { parts } = result;
   const totalUs = outageUs(result);
   return (
     <>
@@ -75,20 +75,20 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
         aria-hidden="true"
         style={{ width: `${(100 * totalUs) / Math.max(totalUs, scaleUs)}%` }}
       >
-        {parts.map(({ phase, durationUs }) => (
-          <i key={phase} data-outage={phase} style={{ flexGrow: durationUs }} />
+        {parts.map(({ until, durationUs }) => (
+          <i key={until} data-outage={until} style={{ flexGrow: durationUs }} />
         ))}
       </div>
       <ul className="result-ledger" aria-label={RESULT_TEXT.whereTimeWent}>
         {parts.map((part) => (
-          <li key={part.phase}>
-            <i data-outage={part.phase} />{' '}
-            {part.phase === 'election' && elected !== null && onElection !== undefined ? (
-              <button type="button" title={RESULT_TEXT.showTakeover} onClick={() => onElection(elected.event)}>
-                {words.partLabel(part, result)}
+          <li key={part.until}>
+            <i data-outage={part.until} />{' '}
+            {part.until === 'leader' && onElection !== undefined ? (
+              <button type="button" title={RESULT_TEXT.showTakeover} onClick={() => onElection(part.event)}>
+                {words.partLabel(part)}
               </button>
             ) : (
-              words.partLabel(part, result)
+              words.partLabel(part)
             )}{' '}
             <b>{timeSpanText(part.durationUs)}</b>
           </li>
@@ -101,12 +101,12 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
 export const outageUs = (result: FaultResult | null): number =>
   result?.parts.reduce((sum, { durationUs }) => sum + durationUs, 0) ?? 0;
 
-function Comparison({ before, during }: BeforeAndDuring): ReactElement {
+function Comparison({ before, during, traffic }: BeforeAndDuring & Pick<FaultResult, 'traffic'>): ReactElement {
   return (
     <table className="result-comparison">
       <thead>
         <tr>
-          {[RESULT_TEXT.requests, RESULT_TEXT.before, RESULT_TEXT.during].map((title) => (
+          {[RESULT_TEXT.requests[traffic], RESULT_TEXT.before, RESULT_TEXT.during].map((title) => (
             <th key={title} scope="col">
               {title}
             </th>

@@ -40,8 +40,7 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
   );
   const request = row === undefined ? null : summarizeRequest(row);
 
-  // A takeover's title may name the winner before the cursor has reached that moment.
-  const isTimed = chart !== null && (chart.kind !== 'takeover' || row?.quoted.facts.kind === 'winner');
+  const at = chart?.kind === 'takeover' ? chart.titleAt : chart && (row ?? chart).at;
   const isSentenceSpare = !open.isAtCursor && row !== undefined && isToldByVotes(row);
 
   const foot = useRef<HTMLDivElement>(null);
@@ -56,7 +55,7 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
         aria-current={open.isAtCursor ? 'step' : undefined}
         onClick={() => row !== undefined && goToStep(row.last.event)}
       >
-        <time>{isTimed && tenthsText((row ?? chart).at)}</time>{' '}
+        <time>{at !== null && tenthsText(at)}</time>{' '}
         <span className="story-heading">
           {row === undefined || request === null ? (
             <b>{chart?.title}</b>

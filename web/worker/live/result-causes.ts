@@ -119,18 +119,13 @@ function withoutReason(each: { readonly event: number } | null | undefined): Rea
 
 /** What the faults' general mechanisms don't tell about this run. */
 function decidingFacts({ live }: EventLog, result: FaultResult, faults: readonly FaultAction[]): Reason[] {
-  const { impact, nonVoters, end, tookEffect } = result;
+  const { impact, nonVoters, end } = result;
   const reasons: Reason[] = [];
   if (nonVoters.length > 0) {
     reasons.push([faults.findLast(({ isQuorumPossible }) => !isQuorumPossible)?.event, REASONS.nonVoters(nonVoters)]);
   }
 
   if (listDepartures(live, result).length > 0 || end.leader === null) return reasons;
-  const isOnlyDelayed =
-    faults.length > 0 && faults.every(({ settings }) => settings.some(({ name }) => name === 'delay'));
-  if (impact.kind === 'still-stopped' && isOnlyDelayed && tookEffect > 0) {
-    reasons.push([during(result, live.faults.interruptions)[0]?.event, REASONS.tooSlow]);
-  }
 
   const clock = faults.findLast(
     ({ action, targets }) => action.type === 'clock' && action.percent < 100 && targets[0] === end.leader,

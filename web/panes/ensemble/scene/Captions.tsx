@@ -5,7 +5,13 @@ import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { replacesServerCode } from '../../../store/run-status.ts';
 import { useStore } from '../../../store/store.ts';
-import { ELECTION_TEXT, electionCaption, loneVoterCaption, voteCountText } from '../../../text/election.ts';
+import {
+  ELECTION_TEXT,
+  electionCaption,
+  loneVoterCaption,
+  unreceivedVotesText,
+  voteCountText,
+} from '../../../text/election.ts';
 import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
@@ -83,12 +89,16 @@ export function findCount(stage: StageViewModel): Count | null {
 
   const needed = neededForQuorum(stage);
   const names = stage.servers.map(({ name }) => name);
-  return {
-    name: dropSharedPrefix(favorite.candidate, names),
-    count: favorite.votes,
-    needed,
-    text: voteCountText(favorite.votes, needed),
-  };
+  const { candidate, votes } = favorite;
+  const name = dropSharedPrefix(candidate, names);
+
+  // A quorum of votes elects a candidate only once they have reached it.
+  const ballot = stage.election.ballots.find((each) => each.name === candidate && each.candidate === candidate);
+  if (needed !== null && ballot !== undefined && votes >= needed && ballot.agree < needed) {
+    return { name, count: ballot.agree, needed, text: unreceivedVotesText(votes, votes - ballot.agree) };
+  }
+
+  return { name, count: votes, needed, text: voteCountText(votes, needed) };
 }
 
 function Tally({
