@@ -223,7 +223,7 @@ export function logEvent(
     return;
   }
 
-  recordVotes(eventLog.votes, record);
+  recordVotes(eventLog.votes, ensemble);
   recordProcesses(eventLog.processes, ensemble);
   recordExpiry(eventLog, ensemble.world);
   recordLaneHistory(eventLog.lanes, ensemble);

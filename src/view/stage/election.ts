@@ -6,7 +6,7 @@
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { findServer, nodeOfSid, processStatus, currentServers, serverContextOf } from '../../ensemble/views.ts';
+import { processStatus, currentServers, serverContextOf } from '../../ensemble/views.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { mayLead } from '../../zookeeper/zab/quorum-verifier.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
@@ -38,7 +38,7 @@ export interface VoteComparison {
   readonly isByOrder: boolean;
   /** What gave that other result. */
   readonly overriddenBy?: VoteOverride;
-  /** The candidate that has left its vote's epoch behind; null if neither has. A new connection can bring such a vote. */
+  /** The candidate that had left its vote's epoch behind by then; null if neither had. */
   readonly outdated: string | null;
   /** Whether the server is still looking and still holds the vote that came out of this comparison. */
   readonly isCurrent: boolean;
@@ -120,11 +120,6 @@ function findOverride(
   return hasOwnVoteOrder ? 'own-code' : 'bug';
 }
 
-function isOldVote(ensemble: Ensemble, { leader, peerEpoch }: Vote): boolean {
-  const candidate = findServer(ensemble, nodeOfSid(ensemble, leader));
-  return candidate !== undefined && peek(ensemble.world.parts, candidate.refs.peer).currentEpoch > peerEpoch;
-}
-
 function comparisonsUpTo(
   ensemble: Ensemble,
   votes: readonly VoteEvent[],
@@ -137,7 +132,7 @@ function comparisonsUpTo(
   const past = new Set<number>();
   const changed = new Set<number>();
   for (let i = end - 1; i >= Math.max(0, end - EVENTS_MAX) && comparisons.length < COMPARISONS_MAX; i--) {
-    const { event, node, note } = votes[i] ?? {};
+    const { event, node, note, outdated = null } = votes[i] ?? {};
     if (event === undefined || node === undefined || note === undefined || past.has(node)) continue;
     if (
       note.type === 'election-started' ||
@@ -153,7 +148,6 @@ function comparisonsUpTo(
     ) {
       const { mine, theirs } = note;
       const isAdopted = note.type === 'vote-adopted';
-      const old = (isAdopted ? [mine, theirs] : [theirs, mine]).find((vote) => isOldVote(ensemble, vote));
       comparisons.push({
         event,
         node,
@@ -164,7 +158,7 @@ function comparisonsUpTo(
         isAdopted,
         field: mine.peerEpoch !== theirs.peerEpoch ? 'epoch' : mine.zxid !== theirs.zxid ? 'zxid' : 'sid',
         isByOrder: voteBeats(theirs, mine) === isAdopted,
-        outdated: old === undefined ? null : names.server(old.leader),
+        outdated: outdated === null ? null : names.server(outdated),
         isCurrent: !changed.has(node) && ballots.some((ballot) => ballot.node === node),
       });
       if (isAdopted) changed.add(node);
