@@ -68,7 +68,7 @@ suite('browser', findChromium(), (chromium) => {
       await runCommand(page, 'kill: leader', /kill: leader/);
       await runCommand(page, '12s', /12/);
       await openCard(page);
-      await page.getByRole('button', { name: /The servers elected/ }).click();
+      await page.getByRole('button', { name: /Until s\d led/ }).click();
       await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
 
       // Discovery is the first phase to fold, and going there unfolds it.
