@@ -5,8 +5,8 @@
  */
 
 import { isVerb } from '../actions/catalog.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
+import { isServer } from '../ensemble/views.ts';
 import { addRule } from '../kernel/message-rules.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { formatInlineValue } from '../scenario/inline-value.ts';
@@ -169,8 +169,4 @@ function messagesSentUntil(scenario: Scenario, options: RunOptions, last: number
 
   advanceSimulation(simulation, { events: last });
   return sends;
-}
-
-function isServer({ world }: Ensemble, node: number): boolean {
-  return (world.nodes[node]?.id ?? -1) !== -1;
 }

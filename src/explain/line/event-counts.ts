@@ -2,6 +2,7 @@
 
 import { isPathPattern } from '../../actions/path-pattern.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
+import { isEphemeralCreation } from '../../ensemble/txn-view.ts';
 import { ANY_EVENT, WATCH_EVENT_NAMES } from '../../scenario/condition.ts';
 import { clientFacts, countReceived } from '../../simulation/conditions/client-state.ts';
 import { operationText } from '../../text/narration/operations.ts';
@@ -18,7 +19,7 @@ import {
   type Change,
   type PathTest,
 } from './changes.ts';
-import { isEphemeralCreation, listLingering } from './presence.ts';
+import { listLingering } from './presence.ts';
 import { findNotes, type Scene } from './record.ts';
 import {
   accountForWatch,

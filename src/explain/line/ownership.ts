@@ -1,6 +1,7 @@
 /** Explains why a znode or a lock has another owner than a condition says. */
 
 import { matchesPath } from '../../ensemble/request-pattern.ts';
+import { isEphemeralCreation } from '../../ensemble/txn-view.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import { clientsInCondition } from '../../simulation/conditions/client-state.ts';
 import { findOwnedZnode, meansNobody, type Ownership } from '../../simulation/conditions/znode-facts.ts';
@@ -14,7 +15,6 @@ import {
   accountForNone,
   accountForUnwanted,
   isDeletion,
-  isEphemeralCreation,
   type ServerViewpoint,
 } from './presence.ts';
 import { ownerName } from './record.ts';

@@ -5,7 +5,7 @@
 
 import { epochOf } from '../../base/zxid.ts';
 import { findWorkingQuorum, isClientCutOff, isRunning } from '../../ensemble/health.ts';
-import { kindOfChange } from '../../ensemble/txn-view.ts';
+import { isEphemeralCreation, kindOfChange } from '../../ensemble/txn-view.ts';
 import { clientView, logView, serverView } from '../../ensemble/views.ts';
 import { decisive, faultsAmong, isCut, type Account } from './account.ts';
 import { causeOf, type CauseKind } from './cause.ts';
@@ -32,10 +32,6 @@ export function isCreation({ kind }: Change): boolean {
 
 export function isDeletion({ kind }: Change): boolean {
   return kind === 'delete';
-}
-
-export function isEphemeralCreation({ body }: Change): boolean {
-  return body !== null && 'ephemeral' in body && body.ephemeral;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Explains why a client didn't receive a watch event. */
 
 import { matchesPath } from '../../ensemble/request-pattern.ts';
-import { kindOfChange } from '../../ensemble/txn-view.ts';
+import { isEphemeralCreation, kindOfChange } from '../../ensemble/txn-view.ts';
 import { clientView } from '../../ensemble/views.ts';
 import { findPackets } from '../../kernel/network-faults.ts';
 import type { Condition } from '../../scenario/condition.ts';
@@ -22,7 +22,7 @@ import {
   type Reply,
 } from './changes.ts';
 import { accountForConnection, connectionHistory } from './connection.ts';
-import { isEphemeralCreation, listLingering, viewpointOf } from './presence.ts';
+import { listLingering, viewpointOf } from './presence.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForSessionEnd, wasExpiredByServers } from './session.ts';
 import {

@@ -1,7 +1,4 @@
-/**
- * Some invariants concern only a server's insides. Their last step says what follows in this run, or that no client
- * notices.
- */
+/** Some invariants concern only a server's insides. Their last step says what follows in this run. */
 
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';

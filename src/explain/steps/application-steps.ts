@@ -17,8 +17,7 @@ import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts'
 import { dataSteps, reflectedSteps, traceCheck } from './data-steps.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { findExpiredZnodes } from './expiries.ts';
-import { withExpiryFaults } from './expiry-faults.ts';
-import { findExpiryFault } from './expiry-faults.ts';
+import { findExpiryFault, withExpiryFaults } from './expiry-faults.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';

@@ -4,6 +4,7 @@
  */
 
 import type { TraceEvent } from '../../actions/trace-event.ts';
+import { isServer } from '../../ensemble/views.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { describeMistake } from '../../text/bugs/mistakes.ts';
 import { decisionQuestion, type DifferingDecision } from '../../text/decisions/questions.ts';
@@ -61,7 +62,6 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
   const decision = first?.decision ?? decisions[0];
   const answers = first === undefined ? null : { bug: [first.mine], fix: [first.theirs] };
   const plans = decision === undefined ? null : planContrast(decision);
-  const isServer = ensemble.servers.some(({ node }) => node === event.node);
   const mistake = decision === undefined || event.node < 0 ? null : describeMistake(bugs, decision.name);
   const callout = mistake === null ? 'Made the decision that causes the violation' : `Bug: ${mistake}`;
   const ids = bugs.map(({ id }) => id);
@@ -82,7 +82,7 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
     ...(studentCode !== null && { studentCode }),
     sentences: first === undefined ? replySentences(evidence, event) : [first.question],
     contrast: answers === null || (plans !== null && !['Yes', 'No'].includes(first?.mine ?? '')) ? plans : answers,
-    [isServer ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],
+    [isServer(ensemble, event.node) ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],
     callouts: event.node < 0 ? [] : [{ node: event.node, text: callout }],
   };
 }

@@ -1,6 +1,7 @@
 /** Finds the calls that faults hit, and tells what their processes did around them. */
 
 import { truncateText } from '../../base/text.ts';
+import { isEphemeralCreation } from '../../ensemble/txn-view.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { faultActionAt, findRuleOnset } from '../../view/record/fault-spans.ts';
 import {
@@ -14,7 +15,6 @@ import {
 } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
-import { isEphemeralCreation } from './data-flow.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote } from './history.ts';

@@ -1,14 +1,14 @@
 /** The steps that follow the harmed item, and the marks on its znodes. */
 
 import { truncateText } from '../../base/text.ts';
-import type { TreeChange } from '../../ensemble/txn-view.ts';
+import { isEphemeralCreation, type TreeChange } from '../../ensemble/txn-view.ts';
 import { methodName } from '../../text/narration/client-calls.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { programCallStep, requestText, resultText, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import { affects, findStaleWrite, isEphemeralCreation, traceData } from './data-flow.ts';
+import { affects, findStaleWrite, traceData } from './data-flow.ts';
 import { staleSentence } from './data-steps.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';

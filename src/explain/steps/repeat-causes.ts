@@ -3,8 +3,9 @@
  * first time.
  */
 
+import { isEphemeralCreation } from '../../ensemble/txn-view.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
-import { affects, isEphemeralCreation } from './data-flow.ts';
+import { affects } from './data-flow.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
 import { isUpdate, type HarmedItem } from './harmed-item.ts';
 import {
