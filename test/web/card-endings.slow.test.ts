@@ -58,13 +58,10 @@ test.for([
   expect([headlineText(card, null), ...listRemarks(card)].join(' ')).toMatch(pattern);
 });
 
-test.for([[[{ clock: { server: 's3', speed: '10%' } }, 15], /No follower timed out/]] as const)(
-  'Why? after %j gives the deciding reason',
-  ([plan, pattern]) => {
-    const session = play(plan);
-    expect(JSON.stringify(resultCauses(session, cardOf(session).event))).toMatch(pattern);
-  },
-);
+test("Why? says why a leader's slow clock did no harm", () => {
+  const session = play([{ clock: { server: 's3', speed: '10%' } }, 15]);
+  expect(JSON.stringify(resultCauses(session, cardOf(session).event))).toMatch(/No follower timed out/);
+});
 
 test("each direction's repair ends its own fault", () => {
   const [there, back] = [

@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
+import { tallyVotes } from '../../web/panes/ensemble/lookups.ts';
+import { findCount } from '../../web/panes/ensemble/scene/count.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { comparisonTag } from '../../web/text/election.ts';
 import { listRemarks, partLabel } from '../../web/text/fault-result.ts';
@@ -14,7 +16,7 @@ import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
 import type { Session } from '../../web/worker/session.ts';
 import { playTo } from './live-run.ts';
 import { openGroup } from './menu-sequences.ts';
-import { NOTHING } from './moment.ts';
+import { NOTHING, stepUntil } from './moment.ts';
 
 const CALM = { calm: 'all' };
 const FULL_DISK = { disk: { server: 's1', full: true } };
@@ -49,6 +51,25 @@ test("an old vote is called old, and a chart crowns no server that hasn't won", 
 
   expect(takeoverOf(playTo(session, 15)).lines.map(({ role }) => role)).toEqual(['server', 'server', 'server']);
 });
+
+test.for([
+  [3, 2],
+  [5, 3],
+] as const)(
+  'with %i servers, the tally reaches a quorum only once the candidate has the votes',
+  ([servers, needed]) => {
+    const session = playTo(openGroup(servers), 4, { kill: 'leader' });
+    const voted = stepUntil(session, ({ stage }) => (tallyVotes(stage)[0]?.votes ?? 0) >= needed);
+    const early = findCount(voted.stage)!;
+    expect(early.count).toBeLessThan(needed);
+    expect(early.text).toBe(`${needed} votes, ${needed - early.count} not received`);
+
+    const received = stepUntil(session, ({ stage }) =>
+      stage.election.ballots.some(({ name, candidate, agree }) => name === candidate && agree >= needed),
+    );
+    expect(findCount(received.stage)!.text).toMatch(`votes, ${needed} needed`);
+  },
+);
 
 test("a card's table and its sentence count the same failures, also after the lasting fault has ended", () => {
   const clock = (speed: string) => ({ clock: { server: 's2', speed } });

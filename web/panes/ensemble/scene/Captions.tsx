@@ -5,29 +5,13 @@ import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { replacesServerCode } from '../../../store/run-status.ts';
 import { useStore } from '../../../store/store.ts';
-import {
-  ELECTION_TEXT,
-  electionCaption,
-  loneVoterCaption,
-  unreceivedVotesText,
-  voteCountText,
-} from '../../../text/election.ts';
+import { ELECTION_TEXT, electionCaption, loneVoterCaption } from '../../../text/election.ts';
 import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
-import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
-import { dropSharedPrefix, measureText, shortenToFit } from '../layout/text-fit.ts';
-import { neededForQuorum, tallyVotes } from '../lookups.ts';
+import { measureText, shortenToFit } from '../layout/text-fit.ts';
 import { classNames, type SceneView } from './context.tsx';
+import { findCount, type Count } from './count.ts';
 import './captions.css';
-
-/** Votes for a candidate, or acks for a write. */
-interface Count {
-  readonly name: string;
-  readonly count: number;
-  /** Null with groups or weights, where a number of servers says nothing about the quorum. */
-  readonly needed: number | null;
-  readonly text: string;
-}
 
 const FONT_SIZE = 12;
 const METER_WIDTH_MAX = 64;
@@ -75,30 +59,6 @@ function describeElection({ servers, election: { ballots } }: StageViewModel): s
   const isLed = servers.some(({ role, serving }) => role === 'leading' && serving);
   if (isLed && first !== undefined && others.length === 0) return loneVoterCaption(first.name);
   return electionCaption(Math.max(...ballots.map(({ round }) => round)));
-}
-
-export function findCount(stage: StageViewModel): Count | null {
-  const acks = stage.subject?.servers.find((server) => server.acks !== null)?.acks ?? null;
-  if (acks !== null) {
-    const { zxid, from, needed } = acks;
-    return { name: zxid, count: from.length, needed, text: SERVER_TEXT.acks(from.length, needed) };
-  }
-
-  const [favorite] = tallyVotes(stage);
-  if (favorite === undefined || favorite.votes === 0) return null;
-
-  const needed = neededForQuorum(stage);
-  const names = stage.servers.map(({ name }) => name);
-  const { candidate, votes } = favorite;
-  const name = dropSharedPrefix(candidate, names);
-
-  // A quorum of votes elects a candidate only once they have reached it.
-  const ballot = stage.election.ballots.find((each) => each.name === candidate && each.candidate === candidate);
-  if (needed !== null && ballot !== undefined && votes >= needed && ballot.agree < needed) {
-    return { name, count: ballot.agree, needed, text: unreceivedVotesText(votes, votes - ballot.agree) };
-  }
-
-  return { name, count: votes, needed, text: voteCountText(votes, needed) };
 }
 
 function Tally({
