@@ -10,7 +10,7 @@ import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { decodeLeniently } from '../scenario/share/decode-text.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
-import { chooseRelease, hasReconfig, ignoresKey, picksNettyForSecurePort } from './judged-release.ts';
+import { chooseRelease, hasReconfig, ignoresKey, namesSecurePort, picksNettyForSecurePort } from './judged-release.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
 import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
@@ -162,8 +162,7 @@ const BUILT_IN_CLASS =
 /** Finds the settings that depend on something else on the server: a file, a class, or an option of the JVM. */
 function findUncheckedSettings(values: ReadonlyMap<string, string>, release: string): string[] {
   const hasSecurePort =
-    values.has('secureClientPort') ||
-    [...values].some(([key, value]) => key.startsWith('server.') && /;.*;./.test(value));
+    values.has('secureClientPort') || [...values].some(([key, value]) => namesSecurePort(key, value));
   const hasNetty = values.get('serverCnxnFactory')?.includes('Netty') ?? picksNettyForSecurePort(release);
   const lacksNetty = hasSecurePort && !hasNetty;
   return [

@@ -22,6 +22,11 @@ export function hasSecurePortInLine(release: string): boolean {
   return isInReleases('3.10.0-master', release);
 }
 
+/** Whether this is a `server.N` line that ends in a TLS port. */
+export function namesSecurePort(key: string, value: string): boolean {
+  return key.startsWith('server.') && /;.*;./.test(value);
+}
+
 /** Whether the secure port gets Netty unless a class is named (ZOOKEEPER-4835). Port unification still doesn't. */
 export function picksNettyForSecurePort(release: string): boolean {
   return isInReleases('3.10.0-master', release);

@@ -17,7 +17,14 @@ import { isVoter } from '../zookeeper/server/config/config-text.ts';
 import { loadProperties, type Property } from '../zookeeper/server/config/java-properties.ts';
 import { readMembers, type MembersText } from '../zookeeper/server/config/members-text.ts';
 import type { ServerLine } from '../zookeeper/server/config/server-line.ts';
-import { chooseRelease, hasPurgeIntervalInMs, hasReconfig, hasSecurePortInLine, ignoresKey } from './judged-release.ts';
+import {
+  chooseRelease,
+  hasPurgeIntervalInMs,
+  hasReconfig,
+  hasSecurePortInLine,
+  ignoresKey,
+  namesSecurePort,
+} from './judged-release.ts';
 import { countStaticVoters } from './static-members.ts';
 
 type Check = (value: string, key: string) => void;
@@ -153,7 +160,7 @@ function hintOf({ message, at }: ConfigError, release: string): string {
   if (key.startsWith('server.') && value.includes(';') && !hasReconfig(release)) {
     return `${key}: a client port after ";" needs 3.5 or later, so set clientPort instead`;
   }
-  if (key.startsWith('server.') && /;.*;./.test(value) && !hasSecurePortInLine(release)) {
+  if (namesSecurePort(key, value) && !hasSecurePortInLine(release)) {
     return `${key}: a TLS port after a second ";" needs 3.10 or later, so set secureClientPort instead`;
   }
   if (trimmed(value) !== value) return `a blank ends the line of ${key}`;
