@@ -102,8 +102,8 @@ test.for(['3.8.7', '3.9.6', '3.10.0', 'fixed'])(
   async (preset) => {
     const { port } = await started({ servers: 1, preset });
     const client = await session(port);
-    client.send({ type: 'OP', xid: 1, operation: { op: 'deleteContainer', path: '/none' } });
-    expect(await client.ended).toBe('eof');
+    const reply = client.call({ op: 'deleteContainer', path: '/none' });
+    expect(await Promise.race([reply, client.ended])).toBe('eof');
   },
 );
 

@@ -18,6 +18,7 @@ import type * as Lesson from '../../../web/run/lesson.ts';
 import type * as LoadLibrary from '../../../web/run/load-library.ts';
 import type * as Navigate from '../../../web/run/navigate.ts';
 import type * as NextStep from '../../../web/run/next-step.ts';
+import type * as OpenExperiment from '../../../web/run/open-experiment.ts';
 import type * as OpenRun from '../../../web/run/open-run.ts';
 import type * as PerformAction from '../../../web/run/perform-action.ts';
 import type * as Play from '../../../web/run/play.ts';
@@ -47,6 +48,7 @@ export type PageModules = typeof Commands &
   typeof LoadLibrary &
   typeof Navigate &
   typeof NextStep &
+  typeof OpenExperiment &
   typeof OpenRun &
   typeof PerformAction &
   typeof Play &
@@ -77,6 +79,7 @@ export const PAGE_MODULES = [
   'web/run/load-library.ts',
   'web/run/navigate.ts',
   'web/run/next-step.ts',
+  'web/run/open-experiment.ts',
   'web/run/open-run.ts',
   'web/run/perform-action.ts',
   'web/run/play.ts',

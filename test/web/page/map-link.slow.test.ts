@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { experimentIdOf, readExperimentText } from '../../web/run/open-experiment.ts';
+import { startPaused } from './commands.ts';
 
-test("a new link to a map opens its text unchanged, and one that names no release gets that version's", async () => {
+test("a new link to a map opens its text unchanged, and a link from 0.18.0 gets that version's release", async () => {
+  const { experimentIdOf, readExperimentText } = await startPaused('#s=basics/first-steps');
   const text = 'name: Map\noutages: usual\n';
   expect(await readExperimentText(await experimentIdOf(text))).toBe(text);
 
