@@ -1,5 +1,6 @@
 name: A server withholds a missed event from a client that has lost its permission
 about: The server doesn't register that watch either, so it stays silent when the znode is readable again (WATCH-23).
+check: [I-REF, I-WLOST]
 clients:
   - { name: alice, servers: s1 }
   - { name: bob, servers: s2 }
