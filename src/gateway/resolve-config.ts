@@ -117,7 +117,13 @@ export function resolveServeConfig(requested: ServeRequest): ServeConfig {
     metricsPorts,
     logins,
     tls,
-    warnings: [...differences, ...settings.warnings, ...admin.warnings, ...warnings],
+    warnings: [
+      ...differences,
+      ...settings.warnings,
+      ...(chosen === null ? source.portWarnings : []),
+      ...admin.warnings,
+      ...warnings,
+    ],
   };
 }
 
@@ -168,7 +174,7 @@ function consecutivePorts(first: number | null, count: number): number[] {
   return first === null ? [] : Array.from({ length: count }, (_, i) => (first === 0 ? 0 : first + i));
 }
 
-interface ParsedSource extends Pick<ZooCfg, 'securePorts' | 'hasPlainPort'> {
+interface ParsedSource extends Pick<ZooCfg, 'portWarnings' | 'securePorts' | 'hasPlainPort'> {
   readonly scenario: string;
   readonly file: string;
   readonly settings: ResolvedSettings;
@@ -196,6 +202,7 @@ function parseSource({ source, readFile, config = [], properties, preset }: Serv
     file,
     settings: readSettings(config, properties),
     ports: servers.map((_, i) => DEFAULT_CLIENT_PORT + i),
+    portWarnings: [],
     securePorts: servers.map(() => null),
     hasPlainPort: true,
     preset: document.preset,

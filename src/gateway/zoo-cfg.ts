@@ -22,6 +22,8 @@ export interface ZooCfg extends ResolvedSettings {
   readonly scenario: string;
   /** Client port of each server in the order of ids; 0 for any free one. */
   readonly ports: readonly number[];
+  /** Says how `ports` differ from the file's. It applies only if the servers listen on them. */
+  readonly portWarnings: readonly string[];
   /** Secure port in each server's line; null where it has none. */
   readonly securePorts: readonly (number | null)[];
   /** Whether the file names a plain client port. */
@@ -97,7 +99,7 @@ export function readZooCfg(
     ports: ports.ports,
     securePorts: ports.ports.map((_, i) => servers[i]?.securePort ?? null),
     hasPlainPort,
-    warnings: [...read.warnings, ...(hasSecurePort && !hasPlainPort ? [] : ports.warnings)],
+    portWarnings: hasSecurePort && !hasPlainPort ? [] : ports.warnings,
     differences: [
       ...refusedText(findStartupError(text, readFile, preset), file),
       ...(hasPlainPort || hasSecurePort ? [] : [`${file}: ${NO_CLIENT_PORT_WARNING}`]),

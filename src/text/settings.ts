@@ -60,7 +60,7 @@ export const ZOO_CFG_SETTING_TEXT = {
     default: '',
   },
   'metricsProvider.httpPort': {
-    does: "the first server's Prometheus port; the others count up from it",
+    does: "the first server's Prometheus port; the others count up from it. Real servers have no default from 3.10 on",
     default: '7000',
   },
 } as const satisfies Readonly<Record<string, SettingText>>;

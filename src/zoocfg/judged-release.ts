@@ -42,6 +42,11 @@ export function hasPurgeIntervalInMs(release: string): boolean {
   return isInReleases('3.10.0-master', release);
 }
 
+/** Whether the Prometheus provider has no default port, and may have an HTTPS port. */
+export function needsMetricsPort(release: string): boolean {
+  return isInReleases('3.10.0-master', release);
+}
+
 const SASL_RELEASES = '3.4.10-3.4.14, 3.5.4-master';
 
 /** The keys that QuorumPeerConfig hasn't always read. Other releases take any value for them. */

@@ -5,6 +5,7 @@
 
 import { compareText } from '../base/text.ts';
 import { isInReleases } from '../mutations/releases.ts';
+import { isTrue, METRICS_PORT, PROMETHEUS_PROVIDER } from '../scenario/settings/setting-handlers.ts';
 import {
   ConfigError,
   illegalArgument,
@@ -24,6 +25,7 @@ import {
   hasSecurePortInLine,
   ignoresKey,
   namesSecurePort,
+  needsMetricsPort,
 } from './judged-release.ts';
 import { countStaticVoters } from './static-members.ts';
 
@@ -77,6 +79,9 @@ function pairKeysWithCheck(keys: readonly string[], check: Check): [string, Chec
  * accept only whole hours.
  */
 const checkTimeInterval: Check = (value) => {
+  // QuorumPeerConfig looks at the last character first. The exception's message depends on the Java version.
+  if (value === '') throw new ConfigError('StringIndexOutOfBoundsException');
+
   const [, number = value, unit = ''] = /^(.*?)(ms|MS|[^\d])?$/.exec(value) ?? [];
   if (!/^(ms|[smhd]|)$/i.test(unit)) throw new ConfigError(`Illegal time interval suffix: ${value}`);
   parseInt32(number);
@@ -146,6 +151,7 @@ export function findStartupError(
     checkClientPort(members, values, 'client');
     checkClientPort(members, values, 'secureClient');
     if (!standaloneEnabled || members.servers.filter(isVoter).length > 1) checkLimits(values);
+    checkPrometheus(values, release);
     return null;
   } catch (error) {
     if (error instanceof ConfigError) return { reason: error.message, hint: hintOf(error, release) };
@@ -168,6 +174,9 @@ function hintOf({ message, at }: ConfigError, release: string): string {
   if (key === PURGE_INTERVAL && /^\d+(ms|[smhd])$/i.test(trimmed(value))) {
     return `${key}: releases up to 3.9 take whole hours`;
   }
+
+  if (key === PURGE_INTERVAL && value === '') return `${key} is empty`;
+  if (message === NO_METRICS_PORT) return `3.10 has no default port, so add ${HTTP_PORT}=${METRICS_PORT}`;
 
   return message.includes(key) ? '' : key;
 }
@@ -219,6 +228,40 @@ function checkSasl(values: Values): void {
     if (isOn(wanted) && !isOn(needed)) {
       throw illegalArgument(`quorum.auth.${needed} is disabled, so cannot enable quorum.auth.${wanted}`);
     }
+  }
+}
+
+const HTTP_PORT = 'metricsProvider.httpPort';
+const NO_METRICS_PORT = 'Either httpPort or httpsPort must be configured for Prometheus exporter.';
+
+/** PrometheusMetricsProvider.configure and createSslContextFactory. A port of -1 stands for none. */
+function checkPrometheus(values: Values, release: string): void {
+  const provider = values.get('metricsProvider.className');
+  if (provider !== PROMETHEUS_PROVIDER || !isInReleases('3.6.0-master', release)) return;
+
+  const hasPort = (key: string): boolean => {
+    const value = values.get(key) ?? '-1';
+    return readLine(key, value, () => parseInt32(value)) !== -1;
+  };
+
+  const hasHttp = hasPort(HTTP_PORT);
+  if (!needsMetricsPort(release)) return;
+
+  if (hasPort('metricsProvider.httpsPort')) {
+    readLine('metricsProvider.httpsPort', '', () => checkMetricsStores(values));
+  } else if (!hasHttp) {
+    readLine(HTTP_PORT, '', () => {
+      throw new ConfigError(NO_METRICS_PORT);
+    });
+  }
+}
+
+function checkMetricsStores(values: Values): void {
+  const lacks = (store: string): boolean => (values.get(`metricsProvider.ssl.${store}.location`) ?? '') === '';
+  if (lacks('keyStore')) throw illegalArgument("SSL/TLS is enabled, but 'ssl.keyStore.location' is not set.");
+
+  if (isTrue(values.get('metricsProvider.ssl.need.client.auth') ?? 'true') && lacks('trustStore')) {
+    throw illegalArgument("'ssl.need.client.auth' is true, but 'ssl.trustStore.location' is not set.");
   }
 }
 

@@ -1,10 +1,16 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 
 import { isInReleases } from '../mutations/releases.ts';
-import { isTrue } from '../scenario/settings/setting-handlers.ts';
+import { isTrue, METRICS_PORT, PROMETHEUS_PROVIDER } from '../scenario/settings/setting-handlers.ts';
 import { parsePurgeIntervalMs } from '../scenario/settings/setting-table.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
-import { hasAdminServerOff, hasPurgeIntervalInMs, hasReconfig, ignoresKey } from './judged-release.ts';
+import {
+  hasAdminServerOff,
+  hasPurgeIntervalInMs,
+  hasReconfig,
+  ignoresKey,
+  needsMetricsPort,
+} from './judged-release.ts';
 
 interface Member {
   readonly key: string;
@@ -65,7 +71,7 @@ export function findZooCfgWarnings(
     ...(hasClientPort
       ? []
       : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
-    ...findPortClashes(values, mine, release),
+    ...findPortClashes(values, mine, release, members.length > 1),
     ...sharedAddresses(
       hasOwnNetwork ? members.map((member) => ({ ...member, client: undefined, secure: undefined })) : members,
     ),
@@ -105,29 +111,36 @@ export function findWeightsWithoutServer(values: Values): string[] {
   );
 }
 
+const ADMIN_PORT = "the AdminServer's port";
+
 /**
  * Finds ports that one process would open twice. If the server's ID is unknown, a clash counts only if it's within one
  * `server.N` line or affects every server.
  */
-function findPortClashes(values: Values, members: readonly Member[], release: string): string[] {
+function findPortClashes(values: Values, members: readonly Member[], release: string, isEnsemble: boolean): string[] {
   const enabled = values.get('admin.enableServer');
   const hasAdmin = hasAdminServerOff(release) ? isTrue(enabled ?? '') : enabled !== 'false' && hasReconfig(release);
+  const hasDefaultMetricsPort =
+    values.get('metricsProvider.className') === PROMETHEUS_PROVIDER && !needsMetricsPort(release);
+  const metricsPort =
+    values.get('metricsProvider.httpPort') ?? (hasDefaultMetricsPort ? String(METRICS_PORT) : undefined);
   const clashesOf = (member?: Member): string[] => {
     const ports = [
       ['the client port', member?.client ?? values.get('clientPort')],
       ['the secure client port', member?.secure ?? values.get('secureClientPort')],
       ['the quorum port', member?.quorum],
       ['the election port', member?.election],
-      ["the AdminServer's port", hasAdmin ? (values.get('admin.serverPort') ?? '8080') : undefined],
-      ['the metrics port', values.get('metricsProvider.httpPort')],
+      [ADMIN_PORT, hasAdmin ? (values.get('admin.serverPort') ?? '8080') : undefined],
+      ['the metrics port', metricsPort],
     ].filter(([, port]) => port !== undefined && port !== '0');
     return ports.flatMap(([name, port], i) => {
       const first = ports.slice(0, i).find(([, other]) => other === port);
-      return first === undefined
-        ? []
-        : [
-            `port ${port} is both ${first[0]} and ${name}, so the server can't open one of them. Give each its own port.`,
-          ];
+      if (first === undefined) return [];
+
+      // QuorumPeer.start opens the client ports first, and only logs the AdminServer's failure.
+      const losesAdmin = isEnsemble && name === ADMIN_PORT && first[0]?.endsWith('client port') === true;
+      const effect = losesAdmin ? 'runs without its AdminServer' : "can't open one of them";
+      return [`port ${port} is both ${first[0]} and ${name}, so the server ${effect}. Give each its own port.`];
     });
   };
 

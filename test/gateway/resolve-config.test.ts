@@ -39,3 +39,15 @@ test('purging is off for release presets, which might purge files they still nee
     purgeIntervalMs(file('x.yaml', 'name: x\nensemble: { servers: [{ name: s1, preset: 3.8.0 }] }\n')),
   ).toBeUndefined();
 });
+
+test.for([
+  [null, [expect.stringContaining('they listen on ports 2181 to 2182')]],
+  [0, []],
+  [3000, []],
+] as const)(
+  "with the first port %s, a warning names the file's ports only if they're used",
+  ([firstPort, warnings]) => {
+    const text = 'dataDir=d\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\n';
+    expect(resolveServeConfig({ ...REQUESTED, ...file('zoo.cfg', text), firstPort }).warnings).toEqual(warnings);
+  },
+);

@@ -31,7 +31,7 @@ describe('the servers', () => {
     const cfg = read(THREE);
     expect(servers(cfg)).toEqual(['s1 1 PARTICIPANT', 's2 2 PARTICIPANT', 's3 3 PARTICIPANT']);
     expect(cfg.ports).toEqual([2181, 2182, 2183]);
-    expect(cfg.warnings).toHaveLength(1);
+    expect(cfg.portWarnings).toHaveLength(1);
   });
 
   test('are sorted by ID, include observers, and use the client port from their own line', () => {
@@ -39,7 +39,7 @@ describe('the servers', () => {
       `${LIMITS}server.10=[::1]:2888:3888:observer;0.0.0.0:2190\nserver.2=b:2888:3888:participant;2182\nserver.1=a:2888:3888;2181\n`,
     );
     expect(servers(cfg)).toEqual(['s1 1 PARTICIPANT', 's2 2 PARTICIPANT', 's10 10 OBSERVER']);
-    expect(cfg).toMatchObject({ ports: [2181, 2182, 2190], warnings: [] });
+    expect(cfg).toMatchObject({ ports: [2181, 2182, 2190], portWarnings: [] });
   });
 
   test('run standalone with no server line or only one (CFG-09)', () => {
@@ -169,7 +169,11 @@ describe('the settings', () => {
         'clientPort=2181\nsslQuorum=true\nquorum.auth.enableSasl=true\nssl.quorum.keyStore.location=/k\nreconfigEnabled=true\n',
       ],
     ] as const;
-    const answers = rows.map(([what, input]) => ({ what, input, answer: read(input).warnings }));
+    const answers = rows.map(([what, input]) => ({
+      what,
+      input,
+      answer: [...read(input).warnings, ...read(input).portWarnings],
+    }));
     const line = {
       what: 'a line of zoo.cfg as a property',
       input: '-DtickTime=9',

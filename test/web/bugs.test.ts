@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
+import { isInReleases, NEWEST_RELEASE, releasesSince } from '../../src/mutations/releases.ts';
 import { allBugs, findBug, searchBugs } from '../../web/pages/bugs/catalog.ts';
 import { listBugEndings } from '../../web/panes/violation/bug-endings.ts';
 import { fillLibrary } from '../../web/run/scenarios.ts';
@@ -47,4 +48,23 @@ test("a story ends with a bug's description only in the scenario that it describ
   expect(listBugEndings([id], text, [{ after: 1, at: 0, line: 'kill: s1' }])).toMatchObject([
     { id, symptom: null, fix },
   ]);
+});
+
+test('the advice to upgrade reaches the newest release if that has the fix, and covers no affected release', () => {
+  const fixed = allBugs().filter(
+    ({ versions, isInMaster }) => versions !== '' && !isInMaster && !isInReleases(versions, NEWEST_RELEASE),
+  );
+  expect(fixed.map(({ id }) => id)).toContain('pending-acl-ignored');
+
+  for (const bug of fixed) {
+    const text = BUG_PAGE_TEXT.releasesText(bug);
+    const advised = releasesSince(/from (\S+) to/.exec(text)?.[1] ?? NEWEST_RELEASE);
+    expect(text).toContain(`to ${NEWEST_RELEASE}.`);
+    expect(advised.filter((release) => isInReleases(bug.versions, release))).toEqual([]);
+  }
+});
+
+test("the catalog marks the bugs that the releases command doesn't count", () => {
+  const unexpected = allBugs().filter(({ isExpectedInProduction }) => !isExpectedInProduction);
+  expect(unexpected.map(({ id }) => id).toSorted()).toEqual(['log-kept-beyond-snapshot', 'truncation-across-epochs']);
 });

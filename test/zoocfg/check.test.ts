@@ -196,6 +196,10 @@ test.for([
   expect(checks.map(({ release }) => release)).toEqual(RELEASES);
 });
 
+const PROMETHEUS = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
+const HTTPS = `${PROMETHEUS}\nmetricsProvider.httpsPort=7443`;
+const KEY_STORE = 'metricsProvider.ssl.keyStore.location=k';
+
 const saidBy = (release: string, lines: string): string =>
   said(checkConfigFile({ name: 'zoo.cfg', text: `${ENSEMBLE}${lines}\n`, readFile: () => null }, release));
 
@@ -212,6 +216,19 @@ test.for([
   ['3.10.0', 'autopurge.purgeInterval=30d', /^starts\n.* will never purge/],
   ['3.10.0', 'autopurge.purgeInterval=1200', /^starts\n.* will purge every 7\.0 hours/],
   ['3.9.7', 'autopurge.purgeInterval=720', /^starts$/],
+  ['3.10.0', 'autopurge.purgeInterval=', /^refused: StringIndexOutOfBoundsException .*purgeInterval is empty/],
+  ['3.9.7', 'autopurge.purgeInterval=', /^refused: For input string: ""/],
+  ['3.10.0', PROMETHEUS, /^refused: Either httpPort or httpsPort .* add metricsProvider.httpPort=7000/],
+  ['3.10.0', `${PROMETHEUS}\nmetricsProvider.httpPort=-1`, /^refused: Either/],
+  ['3.10.0', `${PROMETHEUS}\nmetricsProvider.httpPort=7000`, /^starts$/],
+  ['3.10.0', HTTPS, /^refused: .*'ssl.keyStore.location' is not set/],
+  ['3.10.0', `${HTTPS}\n${KEY_STORE}`, /^refused: .*'ssl.trustStore.location' is not set/],
+  ['3.10.0', `${HTTPS}\n${KEY_STORE}\nmetricsProvider.ssl.need.client.auth=false`, /^no errors found/],
+  ['3.9.7', PROMETHEUS, /^starts$/],
+  ['3.9.7', `${PROMETHEUS}\nmetricsProvider.httpPort=x`, /^refused: For input string: "x"/],
+  ['3.9.7', `${PROMETHEUS}\nclientPort=7000`, /port 7000 is both the client port and the metrics port/],
+  ['3.10.0', 'admin.enableServer=true\nadmin.serverPort=2181', /^starts\n.* runs without its AdminServer/],
+  ['3.10.0', 'admin.enableServer=true\nadmin.serverPort=3888', /can't open one of them/],
   ['3.10.0', 'multiRead.maxOps=10\nssl.client.keyStore.type=PEM', /^starts$/],
 ] as const)('%s judges %j as %s', ([release, lines, expected]) => {
   expect(saidBy(release, lines)).toMatch(expected);

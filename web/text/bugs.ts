@@ -1,5 +1,6 @@
 /** Text of the Bugs index and of a bug's page. */
 import { joinWithAnd } from '../../src/base/english.ts';
+import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 import type { BugEvidence } from '../../src/text/bugs/evidence.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 
@@ -14,6 +15,17 @@ interface BugSummary {
 
 const isClientError = ({ breaks }: BugSummary): boolean => breaks.includes('I-MUTEX') || breaks.includes('I-RECIPE');
 const isPullRequest = ({ id }: BugSummary): boolean => id.startsWith('pr-');
+
+/** For a bug that master doesn't have, so that no release after its last fix has it. */
+function describeUpgrade(fixes: readonly string[]): string {
+  const [last, earlier] = [fixes.at(-1), fixes.slice(0, -1)];
+  const onTheirLines = `${earlier.join(' or ')}, or to a later release on ${earlier.length === 1 ? 'that line' : 'those lines'}`;
+  if (last === 'master') return `Upgrade to ${onTheirLines}. The fix is also on master.`;
+
+  const newest =
+    last === NEWEST_RELEASE ? `Upgrade to ${last}.` : `Upgrade to any release from ${last} to ${NEWEST_RELEASE}.`;
+  return earlier.length === 0 ? newest : `${newest} You can also upgrade to ${onTheirLines}.`;
+}
 
 export const FEATURED_BUGS: Readonly<Record<string, { readonly title: string; readonly text: string }>> = {
   'ZOOKEEPER-4643': { title: 'A committed write disappears', text: 'No disk fails. Badly timed crashes are enough.' },
@@ -43,6 +55,8 @@ export const BUGS_PAGE_TEXT = {
   search: 'Search the bugs',
   searchHint: 'Symptom, ticket, or log line',
   count: (bugs: number): string => (bugs === 1 ? '1 bug' : `${bugs} bugs`),
+  notInProduction: (bugs: number): string =>
+    `This list includes ${bugs === 1 ? "1 bug that isn't" : `${bugs} bugs that aren't`} expected in production, which the releases command doesn't count.`,
   none: 'No bug matches.',
   clear: 'Clear the filters',
   columns: {
@@ -104,6 +118,6 @@ export const BUG_PAGE_TEXT = {
       return 'The fix is on master, but in no release that Zablab knows. The highlighted releases are affected.';
     }
 
-    return `Upgrade to ${fixes.join(' or ')}, or to a later release on ${fixes.length === 1 ? 'that line' : 'those lines'}. The highlighted releases are affected.`;
+    return `${describeUpgrade(fixes)} The highlighted releases are affected.`;
   },
 } as const;

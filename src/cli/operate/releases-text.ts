@@ -25,16 +25,26 @@ export function formatReleasesOverview(json: ReleasesJson, isWhole: boolean, { c
   const all = json.releases.map(({ release }) => release);
   const lineOf = (release = ''): string => release.split('.', 2).join('.');
   const shown = all.filter((release, i) => isWhole || lineOf(release) !== lineOf(all[i - 1]));
-  const closing = [
-    RELEASE_TEXT.notCounted(json.unmodeled.map(({ id }) => id)),
-    ...(isWhole ? [] : [RELEASE_TEXT.everyRelease]),
-    RELEASE_TEXT.more,
-  ];
+  const closing = [...listUncountedBugs(json), ...(isWhole ? [] : [RELEASE_TEXT.everyRelease]), RELEASE_TEXT.more];
 
   return {
     answer: `${wrapText(describeDataLoss(json, NEWEST_RELEASE), columns, '')}\n`,
     rest: ['', countsTable(json, shown), ...closing.map((text) => hangingIndent(text, columns)), ''].join('\n'),
   };
+}
+
+/** Names the bugs that the overview's counts leave out, with one line for each reason. */
+function listUncountedBugs({ defects, unmodeled }: ReleasesJson): string[] {
+  const { notInProduction, unmodeledIn, unmodeledElsewhere } = RELEASE_TEXT.notCounted;
+  const inNewest = unmodeled.filter((bug) => bug.in.some(({ release }) => release === NEWEST_RELEASE));
+  const groups: readonly (readonly [heading: string, bugs: readonly { readonly id: string }[]])[] = [
+    [notInProduction, defects.filter(({ shownOnlyBy }) => shownOnlyBy !== null)],
+    [unmodeledIn(NEWEST_RELEASE), inNewest],
+    [unmodeledElsewhere, unmodeled.filter((bug) => !inNewest.includes(bug))],
+  ];
+  return groups
+    .filter(([, bugs]) => bugs.length > 0)
+    .map(([heading, bugs]) => `${heading}: ${bugs.map(({ id }) => id).join(', ')}`);
 }
 
 function bugsOf({ defects }: ReleasesJson, category: BugCategory, release?: string): BugJson[] {

@@ -56,8 +56,10 @@ export function supportedSetting(apply: ApplySetting): SettingHandler {
   return { use: 'works', apply };
 }
 
-/** Default port of PrometheusMetricsProvider. */
-const METRICS_PORT = 7000;
+export const PROMETHEUS_PROVIDER = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
+
+/** Default port of PrometheusMetricsProvider up to 3.9. */
+export const METRICS_PORT = 7000;
 
 export function makeSettingsDraft(): SettingsDraft {
   return {

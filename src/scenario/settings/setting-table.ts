@@ -16,6 +16,7 @@ import {
   ignoredSetting,
   isTrue,
   withInteger,
+  PROMETHEUS_PROVIDER,
   refusedSetting,
   serverBooleanProperty,
   serverIntegerProperty,
@@ -62,7 +63,7 @@ function setting(key: string, meaning: SettingHandler): SettingRow {
 
 /** Selects the Prometheus endpoint. With any other provider, the metrics are available from `mntr` and the AdminServer. */
 function metricsProvider(draft: SettingsDraft, value: string): string | void {
-  draft.server.hasPrometheus = value === 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
+  draft.server.hasPrometheus = value === PROMETHEUS_PROVIDER;
   if (
     !draft.server.hasPrometheus &&
     !/^org\.apache\.zookeeper\.metrics\.impl\.(Default|Null)MetricsProvider$/.test(value)

@@ -60,7 +60,11 @@ export const RELEASE_TEXT = {
     `For the ${pluralize(others, 'other bug')}, add --level detail. This isn't a complete list of bugs or CVEs.`,
   legend:
     '"Reproduced" means on a real ZooKeeper server. This list has only the bugs that Zablab knows, so it isn\'t a complete list of bugs or CVEs. To watch a bug, try: zablab run bugs/zookeeper-4643',
-  notCounted: (ids: readonly string[]): string => `Known but not modeled, so not counted: ${ids.join(', ')}`,
+  notCounted: {
+    notInProduction: 'Not expected in production, so not counted',
+    unmodeledIn: (release: string): string => `Known in ${release} but not modeled, so not counted`,
+    unmodeledElsewhere: 'Known only in other releases, and not modeled or counted',
+  },
   everyRelease: 'Add --level detail to see every release.',
   more: 'To list the bugs and see what an upgrade changes, try: zablab releases 3.8.0 3.9.4',
 } as const;

@@ -101,3 +101,10 @@ test("releases names the known bugs that aren't modeled, but only those that the
     expect.objectContaining({ id: 'ZOOKEEPER-3306', in: [expect.objectContaining({ repairedIn: '3.6.0' })] }),
   );
 });
+
+test("the overview names what it doesn't count, and keeps other releases' bugs apart from the newest one's", async () => {
+  const { out } = await zablab(['releases'], { columns: 10_000 });
+  expect(out).toMatch(/^Not expected in production, so not counted: .*log-kept-beyond-snapshot/m);
+  expect(out).toMatch(/^Known in 3\.10\.0 but not modeled, so not counted: ZOOKEEPER-4689$/m);
+  expect(out).toMatch(/^Known only in other releases.*ZOOKEEPER-4846/m);
+});

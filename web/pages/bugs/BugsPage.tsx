@@ -36,6 +36,7 @@ export function BugsPage(): ReactElement {
   );
 
   const shown = matches.filter(({ category }) => filter.category === 'all' || category === filter.category);
+  const unexpected = shown.filter(({ isExpectedInProduction }) => !isExpectedInProduction).length;
   const all = allBugs();
   return (
     <div className="site-page bugs-page">
@@ -51,6 +52,9 @@ export function BugsPage(): ReactElement {
       <FeaturedBugs />
       <Filters filter={filter} matches={matches} />
       <QueryNotes query={query} />
+      {filter.release !== '' && unexpected > 0 && (
+        <p className="query-notes muted">{BUGS_PAGE_TEXT.notInProduction(unexpected)}</p>
+      )}
       <output className="hidden">{BUGS_PAGE_TEXT.count(shown.length)}</output>
       {shown.length > 0 ? (
         <BugTable bugs={shown} />

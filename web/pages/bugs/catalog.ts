@@ -27,6 +27,7 @@ export interface CatalogBug extends SearchDocument {
   /** Releases that fix it, oldest first. */
   readonly fixes: readonly string[];
   readonly isInMaster: boolean;
+  readonly isExpectedInProduction: boolean;
   readonly scenario: LibraryScenario | null;
 }
 
@@ -63,6 +64,7 @@ function toCatalogBugs(mutation: Mutation): CatalogBug[] {
       evidence,
       fixes: fixingReleasesAfter(versions, OLDEST_RELEASE),
       isInMaster: isInReleases(versions, 'master'),
+      isExpectedInProduction: mutation.shownOnlyBy === undefined,
       scenario,
     },
   ];
