@@ -6,7 +6,7 @@
 import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { isDataLoss, leadingViolation } from '../properties/violation-order.ts';
-import { isJudged } from '../simulation/evidence.ts';
+import { countRequests, isJudged, type RequestCounts } from '../simulation/evidence.ts';
 import { makeLineObserver } from '../simulation/line-observer.ts';
 import { failsRun } from '../simulation/outcome.ts';
 import { runToEnd } from '../simulation/result.ts';
@@ -27,6 +27,7 @@ export interface RunOutcome extends RunKey {
   readonly excused: readonly string[];
   /** The entries of `unmet` that are script lines. */
   readonly failedLines: readonly string[];
+  readonly requestCounts: RequestCounts;
   readonly lines: readonly LineEnding[];
   readonly clientRules: readonly ClientRule[];
   readonly warnings: readonly RunWarning[];
@@ -80,6 +81,7 @@ export function measureRun(setting: number, run: Run, { onEvent }: MeasureOption
     unmet,
     excused: unmet.filter((text) => !failing.has(text)),
     failedLines: [...new Set(expectations.flatMap(({ ok, place, text }) => (!ok && places.has(place) ? text : [])))],
+    requestCounts: countRequests(run, result),
     lines: [...listLineEndings(run, lines.progress, result), ...watches.finish()],
     clientRules: clientRules.finish(),
     // Another setting has what this one can't show, or the experiment would have been refused.
@@ -109,6 +111,7 @@ export function emptyOutcome({ setting, seed }: RunKey): RunOutcome {
     unmet: [],
     excused: [],
     failedLines: [],
+    requestCounts: { ended: 0, failed: 0 },
     lines: [],
     clientRules: [],
     warnings: [],

@@ -35,6 +35,21 @@ expect: [leader is s2, s3 is down]`,
   'ephemeral.yaml': `mutations: ephemerals-not-deleted
 clients: [a]
 script: [until: all serving, a: create -e /x, expire: a, wait: 3s, check: not /x exists on leader]`,
+  'one-down.yaml': `ensemble: { servers: 5 }
+clients: [{ name: a, servers: s5 }]
+script: [until: all serving, a: create /x 1, kill: s1, a: set /x 2]`,
+  'busy.yaml': `ensemble: { servers: 5 }
+clients: [{ name: a, servers: s5 }]
+script: [until: all serving, a: create /x 1, kill: s1, workload: { clients: a, do: set /x y, rate: 2/s }, wait: 8s]`,
+  'false.yaml': `${WRITE}]\nexpect: [no leader]`,
+  'deposed.yaml': `ensemble: { servers: 5 }
+always: [leader elected]
+script: [until: all serving, { cut: "s5 > s1, s5 > s2, s5 > s3, s5 > s4" }]`,
+  'led.yaml': 'always: [leader elected]\nscript: [until: all serving, kill: follower]',
+  'lesson.yaml': `script: [until: all serving]
+beats: [{ say: We kill two servers., do: [kill: followers, until: all serving] }]`,
+  'all-acks.mjs': 'export const commits = (isQuorum, acks) => acks.length >= 5;',
+  'stay.mjs': 'export const stepsDownWithoutQuorum = false;',
   'two-acks.mjs': 'export const commits = (isQuorum, acks) => acks.length >= 2;',
 };
 
@@ -56,6 +71,7 @@ function runBuilt(words: readonly string[]): Ran {
 }
 
 const AGAINST = '--bug two-acks.mjs --against original';
+const ALL_ACKS = '--bug all-acks.mjs --against original';
 const HUNT = '--jobs 1 --no-shrink';
 
 describe('a result that rests on nothing is no pass', () => {
@@ -87,6 +103,7 @@ describe('an option switches no check off', () => {
   test.for<Row>([
     [`run five.yaml ${AGAINST} --invariant I-SPEC`, 1, /^Your change breaks[^]*I-DUR/],
     [`run five.yaml ${AGAINST} --invariant none`, 1, /^Your change breaks[^]*I-DUR/],
+    ['run lesson.yaml write.yaml --seeds 1..2', 2, /an experiment can't use "beats"/],
     [`run four.yaml ${AGAINST} --invariant I-SPEC`, 0, /^Nothing now fails/],
     [`hunt four.yaml ${AGAINST} --runs 3 --invariant I-SPEC ${HUNT}`, 1, /^Your change departs/],
   ])('%s', check);
@@ -110,6 +127,11 @@ describe('the first line names what it covers', () => {
     ['run timeout.yaml', 1, /^FAILED: the script, on line 1\.\n/],
     ['run late.yaml', 0, /^OK.*\n {2}s1 hadn’t rejoined when the run ended/],
     ['run paused.yaml', 1, /^FAILED: an invariant was violated\.\n/],
+    ['run deposed.yaml', 0, /^OK: .*, but "leader elected" is only a belief at the end \(s5 hasn't noticed/],
+    ['run led.yaml', 0, /^OK: no invariant was violated\.\n/],
+    [`run one-down.yaml ${ALL_ACKS}`, 0, /^1 of 2 requests failed with your change, and 0 of 2 with (?!.*apart)/],
+    [`run busy.yaml ${ALL_ACKS} --seeds 3..4`, 0, /^With your change, a throughput falls to zero\. \d+ of (?!.*apart)/],
+    ['run false.yaml --bug stay.mjs --against original', 0, /^A check fails on both sides in 1 of 1 run\./],
     ['run loss.yaml --seeds 1..3', 0, /^.*\nThe median "a p99" latency ranges/],
     ['hunt write.yaml --sweep --budget 1ms', 0, /^The sweep broke no invariant/],
     ['hunt checked.yaml --sweep --budget 1ms', 0, /^The sweep broke no expectation/],

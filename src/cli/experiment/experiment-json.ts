@@ -27,6 +27,9 @@ export const basisFields = {
   ),
 };
 
+/** How many requests ended, and how many of them failed without being expected to. */
+export const requestCountsJson = z.strictObject({ ended: z.int(), failed: z.int() });
+
 export const warningsJson = z.array(
   z.strictObject({ kind: z.string(), text: z.string(), line: z.int().nonnegative(), column: z.int().nonnegative() }),
 );
@@ -68,6 +71,8 @@ export const experimentJson = z.strictObject({
       /** Command that narrates the run. */
       replay: z.string(),
       ...basisFields,
+      /** Absent in a map. */
+      requestCounts: requestCountsJson.optional(),
       warnings: warningsJson,
       /** The leader that had a quorum at the end, and the running servers outside that quorum. */
       leader: z.string().nullable(),

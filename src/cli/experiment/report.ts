@@ -61,6 +61,7 @@ export function buildExperimentJson({ summary, wallMs }: ExecutedExperiment, rep
   const results = buildResultsJson(summary, (run) => ({
     error: run.crash,
     replay: replay(run),
+    requestCounts: run.requestCounts,
   }));
   return { formatVersion: 1, file: summary.experiment.file, wallMs: Math.round(wallMs), ...results };
 }

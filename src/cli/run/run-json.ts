@@ -3,10 +3,11 @@
 import { z } from 'zod';
 import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
 import type { Violation } from '../../properties/catalog.ts';
+import { countRequests } from '../../simulation/evidence.ts';
 import { violationSentence } from '../../simulation/failure-text.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { exportWarning } from '../../simulation/warnings/warning.ts';
-import { basisFields, experimentJson, warningsJson } from '../experiment/experiment-json.ts';
+import { basisFields, experimentJson, requestCountsJson, warningsJson } from '../experiment/experiment-json.ts';
 import { failedLineJson } from '../explain/failed-line.ts';
 import { violationStepsJson } from '../explain/steps.ts';
 import { reproduceCommand } from '../io/run-options.ts';
@@ -52,6 +53,7 @@ export const runJson = z.strictObject({
   /** Values by name. Times are in milliseconds, and null means "never". */
   measurements: z.record(z.string(), z.number().nullable()),
   ...basisFields,
+  requestCounts: requestCountsJson,
   /** First violation that the scenario does not expect. If there is none, the first expected one. */
   violation: z
     .strictObject({
@@ -159,6 +161,7 @@ export function buildRunJson(run: Run, named: string, played: ExecutedRun): RunJ
     })),
     measurements: exportMeasurements(result.measurements),
     ...exportBasis(result.measurements),
+    requestCounts: countRequests(run, result),
     violation: found === null ? null : violationJson(run, found),
     ...(steps === undefined ? {} : { steps: steps.map(({ answer, problem }) => ({ answer, problem })) }),
     servers: result.servers.map(({ zxid, ...server }) => ({ ...server, zxid: `0x${zxid}` })),

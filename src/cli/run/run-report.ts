@@ -5,7 +5,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { invariantLabel } from '../../properties/names.ts';
-import { countRequests, hasChecks, NOTHING_CHECKED } from '../../simulation/evidence.ts';
+import { countRequests, hasChecks, listBelievedRules, NOTHING_CHECKED } from '../../simulation/evidence.ts';
 import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../simulation/release-bugs-text.ts';
@@ -169,6 +169,7 @@ function describeCaveats(run: Run, result: RunResult): string {
   const { ended, failed } = countRequests(run, result);
   const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
   const caveats = [
+    ...listBelievedRules(run).map((clause) => escapeControlChars(clause)),
     ...(failed === 0 ? [] : [`${formatCount(failed)} of ${pluralize(ended, 'request')} failed`]),
     ...(unknown.length === 0 ? [] : [`${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`]),
   ];

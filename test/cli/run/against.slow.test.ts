@@ -51,10 +51,10 @@ ensemble: { servers: 5 }
 clients: [app]
 script: [until: all serving, { app: create /k 0, async: true }, workload: { clients: app, do: set /k x, rate: 5/s }, wait: 2s]`;
 
-test('a change that commits nothing is named under the verdict, although no check fails', async () => {
+test('a change that commits nothing is named first, although no check fails', async () => {
   const never = save('never.mjs', 'export const commits = () => false;');
   const { out } = await zablab(['run', save('a.yaml', WRITING), '--bug', never, '--against', 'original']);
-  expect(out.split('\n')[1]).toMatch(/^With your change, .*throughput falls to zero\.$/);
+  expect(out.split('\n')[0]).toMatch(/^With your change, .*throughput falls to zero\./);
 });
 
 test("a throughput that the original didn't measure can't fall to zero", async () => {

@@ -19,7 +19,7 @@ import { RunCrashedError } from '../execute.ts';
 import { runFile } from '../file-result.ts';
 import { findProblemKey } from '../find-problem.ts';
 import type { RunSeveralFlags } from '../run-files.ts';
-import { compareChecks, compareMeasurements, failsAlike, type RunPair } from './compare.ts';
+import { compareChecks, compareMeasurements, failsAlike, sumRequests, type RunPair } from './compare.ts';
 import { CHECK_VERDICTS, type ChangeJson, type CheckJson, type MeasurementJson } from './json.ts';
 import { formatChange } from './report.ts';
 import { CRASHED_RUN, sideRuns, type SideRun } from './side.ts';
@@ -126,6 +126,10 @@ async function compareFiles(files: readonly string[], comparison: Comparison): P
     differed: pairs.filter(({ original, changed }) => original.traceHash !== changed.traceHash).length,
     stillFailing: pairs.filter(failsAlike).length,
     crashed,
+    requestCounts: {
+      original: sumRequests(pairs.map(({ original }) => original)),
+      changed: sumRequests(pairs.map(({ changed }) => changed)),
+    },
     checks: checks.toSorted(compareSeverity),
     measurements,
     skipped,

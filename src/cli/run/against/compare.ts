@@ -1,6 +1,7 @@
 /** Compares the runs of one setting with and without a change: what fails, and how each measurement moved. */
 
 import { assert } from '../../../base/assert.ts';
+import type { RequestCounts } from '../../../simulation/evidence.ts';
 import type { CheckJson, FigureJson, MeasurementJson, SpreadJson } from './json.ts';
 import type { SideRun } from './side.ts';
 
@@ -39,6 +40,17 @@ export function compareChecks(pairs: readonly RunPair[]): Difference<CheckJson>[
 export function failsAlike({ original, changed }: RunPair): boolean {
   const before = listFailures(original, changed);
   return listFailures(changed, original).some((failure) => includes(before, failure));
+}
+
+/** Returns null if some run doesn't count its requests. */
+export function sumRequests(runs: readonly SideRun[]): RequestCounts | null {
+  const sum = { ended: 0, failed: 0 };
+  for (const { requestCounts } of runs) {
+    if (requestCounts === null) return null;
+    sum.ended += requestCounts.ended;
+    sum.failed += requestCounts.failed;
+  }
+  return sum;
 }
 
 function listFindings({ original, changed }: RunPair): Finding[] {

@@ -1,6 +1,7 @@
 /** Schema of `zablab run --against --json`. Fields may be added without a new formatVersion. */
 
 import { z } from 'zod';
+import { requestCountsJson } from '../../experiment/experiment-json.ts';
 
 /** Worst first. A departure violates only Zab's specification, and a scenario may expect the violation that's gone. */
 export const CHECK_VERDICTS = ['now fails', 'departs from Zab', 'now passes', 'no longer reproduces'] as const;
@@ -52,6 +53,8 @@ export const changeJson = z.strictObject({
   stillFailing: z.int(),
   /** Those of them that crash on both sides, and so show nothing. */
   crashed: z.int(),
+  /** Over all runs; null for a checkout that doesn't count them. */
+  requestCounts: z.strictObject({ original: requestCountsJson.nullable(), changed: requestCountsJson.nullable() }),
   checks: z.array(check),
   measurements: z.array(measurement),
   /** Maps and problems, which have no runs to compare. */

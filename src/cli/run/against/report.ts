@@ -37,16 +37,36 @@ export function formatChange(json: ChangeJson, { colors }: Terminal): CommandRes
   const paint = json.ok ? colors.bold : colors.red;
   return {
     json,
-    answer: [
-      paint(describeVerdict(json)),
-      ...listStandstills(json, hasSeveralFiles).map((line) => colors.red(line)),
-      '',
-    ].join('\n'),
+    answer: `${paint(describeVerdict(json, hasSeveralFiles))}\n`,
     rest: ['', ...(rows.length === 0 ? [] : table), ...listNotes(json, moved.length), ''].join('\n'),
   };
 }
 
-function describeVerdict({ checks, measurements, runs, differed, stillFailing, crashed }: ChangeJson): string {
+/** The first line. It leads with a check that differs, or else with whatever does. */
+function describeVerdict(json: ChangeJson, namesFile: boolean): string {
+  const { measurements, runs, differed, stillFailing } = json;
+  const checks = describeChecks(json);
+  const standstills = measurements.filter(isStandstill);
+  const leading = checks === null && standstills.length === 0 ? measurements.filter(hasMoved) : standstills;
+  const facts = [...describeMoves(leading, namesFile), ...describeFailedRequests(json)];
+  const shared =
+    stillFailing === 0
+      ? []
+      : [`A check fails on both sides in ${formatCount(stillFailing)} of ${pluralize(runs, 'run')}.`];
+
+  if (checks !== null) return [checks, ...facts, ...shared].join(' ');
+
+  const alike = facts.length === 0 ? ", so these runs can't tell them apart" : '';
+  if (differed === 0) {
+    return [...shared, ...facts, `Every run has the same trace without your change${alike}.`].join(' ');
+  }
+
+  const both = stillFailing === 0 ? 'both pass their checks' : 'fail the same checks';
+  return [...facts, ...shared, `Your change and the original ${both}${alike}.`].join(' ');
+}
+
+/** Returns null if runs were compared, and no check differs. */
+function describeChecks({ checks, runs, crashed }: ChangeJson): string | null {
   const count = (verdict: CheckJson['verdict']): number => checks.filter((each) => each.verdict === verdict).length;
   const [broken, fixed, gone] = [count('now fails'), count('now passes'), count('no longer reproduces')];
   const isOnlyDeparting = broken === 0 && count('departs from Zab') > 0;
@@ -62,33 +82,39 @@ function describeVerdict({ checks, measurements, runs, differed, stillFailing, c
   if (crashed > 0) {
     return `Inconclusive: ${pluralize(crashed, 'run')} crashed on both sides. Leave out --against to see why.`;
   }
-  if (runs === 0) return 'Inconclusive: there were no runs to compare.';
-  if (differed === 0) return "Every run has the same trace without your change, so these runs can't tell them apart.";
+  return runs === 0 ? 'Inconclusive: there were no runs to compare.' : null;
+}
 
-  const both = stillFailing === 0 ? 'both pass' : 'fail the same checks';
-  const exception = measurements.some(hasMoved) ? ', except by their measurements' : '';
-  return `Your change and the original ${both}, so these runs can't tell them apart${exception}.`;
+/** The table has the others. */
+function describeMoves([first, ...others]: readonly MeasurementJson[], namesFile: boolean): string[] {
+  if (first === undefined) return [];
+
+  const move = isStandstill(first) ? 'falls to zero' : `is ${first.verdict}`;
+  const more = others.length === 0 ? '' : `, and ${pluralize(others.length, 'other measurement')} moved too`;
+  return [`With your change, ${escapeControlChars(describeSubject(first, namesFile))} ${move}${more}.`];
+}
+
+function describeFailedRequests({ requestCounts: { original, changed } }: ChangeJson): string[] {
+  if (changed === null || changed.failed + (original?.failed ?? 0) === 0) return [];
+
+  const own = `${formatCount(changed.failed)} of ${pluralize(changed.ended, 'request')} failed with your change`;
+  if (original === null) return [`${own}, but the original doesn't count them.`];
+  return [`${own}, and ${formatCount(original.failed)} of ${formatCount(original.ended)} with the original.`];
 }
 
 /** A script without expectations passes even if the change serves nobody. */
-function listStandstills({ measurements }: ChangeJson, namesFile: boolean): string[] {
-  return measurements
-    .filter(
-      ({ unit, original, changed }) =>
-        unit === 'per-second' && (original.lowest.value ?? 0) > 0 && changed.highest.value === 0,
-    )
-    .map((row) => `With your change, ${escapeControlChars(describeSubject(row, namesFile))} falls to zero.`);
+function isStandstill({ unit, original, changed }: MeasurementJson): boolean {
+  return unit === 'per-second' && (original.lowest.value ?? 0) > 0 && changed.highest.value === 0;
 }
 
 function hasMoved({ verdict }: MeasurementJson): boolean {
   return verdict === 'higher' || verdict === 'lower';
 }
 
-function listNotes({ ok, runs, differed, stillFailing, measurements, skipped }: ChangeJson, moved: number): string[] {
+function listNotes({ ok, runs, differed, measurements, skipped }: ChangeJson, moved: number): string[] {
   const same = measurements.length - moved;
   return [
     `Your change affected ${formatCount(differed)} of ${pluralize(runs, 'run')}.`,
-    ...(stillFailing === 0 ? [] : [`A check fails on both sides in ${pluralize(stillFailing, 'run')}.`]),
     ...(same === 0 ? [] : [`${pluralize(same, 'measurement')} didn't move.`]),
     ...(moved > 0 && runs > 1 ? ['Measurements are medians (lowest to highest).'] : []),
     ...(runs === 1 ? ['One run may differ by chance, so add --seeds 1..20.'] : []),

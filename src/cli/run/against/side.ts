@@ -2,6 +2,8 @@
 
 import { z } from 'zod';
 import { findInvariant } from '../../../properties/names.ts';
+import type { RequestCounts } from '../../../simulation/evidence.ts';
+import { requestCountsJson } from '../../experiment/experiment-json.ts';
 
 export interface SideRun {
   readonly values: Readonly<Record<string, string>>;
@@ -17,6 +19,8 @@ export interface SideRun {
   readonly unmet: readonly string[];
   readonly measurements: Readonly<Record<string, number | null>>;
   readonly atLeast: Readonly<Record<string, number>>;
+  /** Null if that version doesn't count them. */
+  readonly requestCounts: RequestCounts | null;
 }
 
 export const CRASHED_RUN: SideRun = {
@@ -29,6 +33,7 @@ export const CRASHED_RUN: SideRun = {
   unmet: [],
   measurements: {},
   atLeast: {},
+  requestCounts: { ended: 0, failed: 0 },
 };
 
 const shared = z.object({
@@ -37,6 +42,7 @@ const shared = z.object({
   traceHash: z.string(),
   measurements: z.record(z.string(), z.number().nullable()),
   atLeast: z.record(z.string(), z.number()).default({}),
+  requestCounts: requestCountsJson.nullable().default(null),
 });
 
 const experimentRun = shared
