@@ -14,6 +14,8 @@ import { findReference, type Reference } from './reference.ts';
 import { SETTINGS_CASES, type SettingsCase } from './settings/cases.ts';
 
 const RECORDED = 'test/conformance/settings/real.txt';
+/** The release whose parser gave the recorded results. */
+const RELEASE = '3.8.0';
 
 const recorded = new Map(
   readFileSync(RECORDED, 'utf8')
@@ -29,10 +31,10 @@ test('100 configuration files get the same verdicts and values as from the real 
 
 function check({ text, members }: SettingsCase): string {
   const readFile = (name: string): string | null => (name === 'members' ? (members ?? null) : null);
-  const refusal = findStartupError(text, readFile);
+  const refusal = findStartupError(text, readFile, RELEASE);
   if (refusal !== null) return `refused: ${refusal.reason}`;
 
-  const { zoo, server, ports, differences } = readZooCfg(text, 'zoo.cfg', [], readFile);
+  const { zoo, server, ports, differences } = readZooCfg(text, 'zoo.cfg', [], readFile, RELEASE);
   const tick = zoo.tickTimeMs ?? 0;
   const [min, max] = [server.minSessionTimeoutMs ?? tick * 2, server.maxSessionTimeoutMs ?? tick * 20];
   const port = differences.some((line) => line.includes(NO_CLIENT_PORT_WARNING)) ? 0 : ports[0];
