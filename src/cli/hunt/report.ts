@@ -358,7 +358,9 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
       ...formatCoverageGaps(json, isDetailed(request)),
     ].map((text) => hangingIndent(escapeControlChars(text), columns)),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
-    ...(hasServed(json) ? [...untestedChangeLines(json, request), ...missAdviceLines(json, request)] : []),
+    ...(hasServed(json) ? untestedChangeLines(json, request) : []),
+    // Another size may be what a chosen invariant needs.
+    ...(hasServed(json) || json.properties.length > 0 ? missAdviceLines(json, request) : []),
     ...confirmLines(json, request),
     ...missedBugLines(json, request),
     ...nextHuntLines(json, request),
