@@ -32,7 +32,7 @@ export class SummaryReporter implements Reporter {
       ...slowest(tests, this.#mode === 'quick' ? SLOWEST_SHOWN.quick : SLOWEST_SHOWN.long),
       ...suitesNotRun(modules),
       ...secondTries(modules),
-      ...testsLeftToRelease(tests),
+      ...(this.#mode === RELEASE ? [] : testsLeftToRelease(tests)),
       ...leftOutLines(tiersOfMode(this.#mode)),
       closingLine(countsOf(tests, modules, errors)),
     ];
@@ -44,7 +44,8 @@ const isTaggedRelease = (test: TestCase): boolean => test.tags.includes(RELEASE)
 
 /** Returns the lines that name the slowest tests, if any takes longer than a new test should. */
 function slowest(tests: readonly TestCase[], count: number): string[] {
-  const timed = tests.map((test) => ({ test, ms: test.diagnostic()?.duration ?? 0 }));
+  const ran = tests.filter((test) => test.result().state !== 'skipped');
+  const timed = ran.map((test) => ({ test, ms: test.diagnostic()?.duration ?? 0 }));
   const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, count);
   if (!longest.some(({ ms }) => ms > SLOW_TEST_MS)) return [];
 
@@ -61,7 +62,7 @@ function suitesNotRun(modules: readonly TestModule[]): string[] {
 }
 
 function testsLeftToRelease(tests: readonly TestCase[]): string[] {
-  const count = tests.filter((test) => isTaggedRelease(test) && test.result().state === 'skipped').length;
+  const count = tests.filter(isTaggedRelease).length;
   return count === 0 ? [] : [`Skipped for their tag "release": ${count} (\`.ci/run release\` runs them)`];
 }
 
