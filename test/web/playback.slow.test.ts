@@ -98,7 +98,7 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
 
   const result = stateOf(session).live.results[0]!;
   expect(result.parts.map(partLabel)).toEqual([
-    'Until s2 began an election, after syncLimit',
+    'Until s2 began the election it won, after syncLimit',
     'Until s2 led',
     'Until alice was back',
   ]);
@@ -154,7 +154,7 @@ test("after an early heal, the followers' whole wait is one part of the card", (
 
   wait(session, 10);
   const result = stateOf(session).live.results[0]!;
-  expect(partLabel(result.parts[0]!)).toMatch(/began an election, after syncLimit$/);
+  expect(partLabel(result.parts[0]!)).toMatch(/began the election it won, after syncLimit$/);
   expect(result.parts[0]!.durationUs).toBeGreaterThan(9.5e6);
   expect(cardOf(session)).not.toContain('TCP retransmitted');
 });

@@ -1,15 +1,17 @@
 // With several faults, Story, the caption, and the cards say only what was recorded.
 
 import { expect, test } from 'vitest';
+import { listEntries } from '../../src/view/live/story-entries.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { tallyVotes } from '../../web/panes/ensemble/lookups.ts';
 import { findCount } from '../../web/panes/ensemble/scene/count.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { comparisonTag } from '../../web/text/election.ts';
-import { listRemarks, partLabel } from '../../web/text/fault-result.ts';
+import { impactText, listRemarks, partLabel, RESULT_TEXT } from '../../web/text/fault-result.ts';
 import { rowText } from '../../web/text/story.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { resultCauses } from '../../web/worker/live/result-causes.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
@@ -21,8 +23,11 @@ import { NOTHING, stepUntil } from './moment.ts';
 const CALM = { calm: 'all' };
 const FULL_DISK = { disk: { server: 's1', full: true } };
 
-const play = (...clicks: (readonly [second: number, line?: object])[]): Session =>
-  clicks.reduce((session, [second, line]) => playTo(session, second, line), openGroup(3));
+type Click = readonly [second: number, line?: object];
+
+const playOn = (start: Session, ...clicks: Click[]): Session =>
+  clicks.reduce((session, [second, line]) => playTo(session, second, line), start);
+const play = (...clicks: Click[]): Session => playOn(openGroup(3), ...clicks);
 const liveOf = (session: Session) => frameAt(session, NOTHING).live;
 const delay = (second: number, from: string, to: string, latency: string) =>
   [
@@ -102,11 +107,59 @@ test('a chart and its card have the same time without a quorum, and the title ha
 
   const [election, leader] = card.parts;
   expect(card.parts.map(partLabel)).toEqual([
-    'Until s2 began an election, after syncLimit',
+    'Until s2 began the election it won, after syncLimit',
     'Until s2 led',
     'Until alice was back',
   ]);
   expect(chart.titleAt).toBe(4e6 + election!.durationUs + leader!.durationUs);
+});
+
+const timeOfRow = (session: Session, text: string) =>
+  listStoryRows(liveOf(session).progress.rows).find((row) => rowText(row, null).includes(text))!.at;
+
+test('an expiry that a takeover commits has the time of the takeover', () => {
+  const session = playOn(openGroup(3, 3), [3, { pause: 's3' }], [6, { kill: 's1' }], [16, { resume: 's3' }], [19]);
+  expect(timeOfRow(session, 'deletes /online/bob')).toBe(takeoverOf(session).titleAt);
+});
+
+test("a deposed leader's attempt to expire a session has the time of the attempt", () => {
+  const cut = { cut: 's3 > all except s3' };
+  const session = playOn(openGroup(3, 11), [3, cut], [6, { pause: 's1' }], [9, { resume: 's1' }], [16]);
+  const attempt = liveOf(session)
+    .progress.rows.map(({ steps }) => steps[0])
+    .find(({ facts }) => facts.kind === 'expiry' && facts.client === 'alice')!;
+  expect(timeOfRow(session, 'attempt to expire alice’s session')).toBe(attempt.at);
+});
+
+test("a card's table says when it was last counted", () => {
+  const slowDisk = { disk: { server: 's3', slow: 100 } };
+  const session = play([3, slowDisk], [5, { kill: 's1' }], [9, { kill: 's3' }], [12, { start: 's1' }], [18]);
+  const { at, comparison } = liveOf(session).results[0]!;
+  expect([RESULT_TEXT.during(at), comparison!.during.confirmed]).toEqual(['During, as of 8.232 s', 9]);
+});
+
+test("a card's first row ends with the election that succeeded, not with an earlier one", () => {
+  const session = playOn(openGroup(5, 4), [3, { kill: 's5' }], [3.1, { kill: 's4' }], [10]);
+  expect(partLabel(liveOf(session).results[0]!.parts[0]!)).toBe('Until s3 began the election it won');
+});
+
+test('the sum of several stops is a lower bound', () => {
+  const session = playOn(openGroup(3, 17), [3, { kill: 's3' }], [5, { start: 's3' }], [5.5, { kill: 's2' }], [11]);
+  expect(impactText(liveOf(session).results[0]!).join('')).toBe('Writes stopped 2 times, for at least 841 ms in all.');
+});
+
+test("Why? doesn't repeat an expiry that Story has", () => {
+  const session = playOn(openGroup(3, 2), [3, { isolate: 'leader' }], [20, { heal: 'all' }], [35]);
+  const { progress, results } = liveOf(session);
+  const causes = resultCauses(session, results[0]!, null);
+  const rest = { open: null, failedLines: [], prints: [], upcoming: [], points: [], end: null, reached: 0 };
+  const texts = listEntries({ ...rest, rows: listStoryRows(progress.rows), results, causes }).map((entry) => {
+    if (entry.kind === 'row') return rowText(entry.row, null);
+    return entry.kind === 'cause' ? entry.cause.text : '';
+  });
+
+  expect(causes.filter(({ text }) => text.includes('deletes /online/bob'))).toHaveLength(1);
+  expect(texts.filter((text) => text.includes('deletes /online/bob'))).toHaveLength(1);
 });
 
 function compareAfter(session: Session, second: number, line: object) {

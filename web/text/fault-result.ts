@@ -34,7 +34,7 @@ export const RESULT_TEXT = {
   figures: 'Figures',
   requests: { writes: 'Writes', reads: 'Reads' },
   before: 'Before any fault',
-  during: 'During',
+  during: (at: number): string => `During, as of ${shortTimeText(at)}`,
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
   notSaved: 'This run couldn’t be saved as a passing test',
   details: 'Details',
@@ -117,7 +117,8 @@ function serviceText(result: FaultResult): Emphasized {
       ];
     case 'stopped': {
       const [times, total] = impact.count > 1 ? [` ${impact.count} times,`, ' in all'] : ['', ''];
-      const bound = impact.hasResumed ? '' : 'at least ';
+      // A stop counts only from the next request, and short ones are left out of the sum.
+      const bound = impact.hasResumed && impact.count === 1 ? '' : 'at least ';
       return [`${requests} stopped${times} for ${bound}`, timeSpanText(impact.durationUs), `${total}.`];
     }
     case 'interrupted': {
@@ -246,7 +247,7 @@ function discardText(alike: readonly [Discard, ...Discard[]]): string {
 }
 
 export function partLabel({ until, name, isAfterSyncLimit }: OutagePart): string {
-  const deed = { election: 'began an election', leader: 'led', client: 'was back' }[until];
+  const deed = { election: 'began the election it won', leader: 'led', client: 'was back' }[until];
   return `Until ${name} ${deed}${isAfterSyncLimit ? ', after syncLimit' : ''}`;
 }
 

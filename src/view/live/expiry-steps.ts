@@ -105,13 +105,16 @@ export function overtakenExpiryStep({ live, commits }: EventLog, ensemble: Ensem
   }
 
   const leader = makeNameLookup(ensemble).node(successor.node);
-  for (const { txn } of commits.txns.slice(countUpToEvent(commits.txns, event))) {
-    const step = sessionEndStep([last], txn, successor.node, leader);
-    if (step !== null) return { ...step, isQuiet: true };
+  for (const commit of commits.txns.slice(countUpToEvent(commits.txns, event))) {
+    const step = sessionEndStep([last], commit.txn, successor.node, leader);
+    if (step !== null) return { ...step, isQuiet: true, happened: { event: commit.event, at: commit.at } };
   }
 
   const sentence = `${facts.server}’s attempt to expire ${facts.client}’s session has no effect, because ${leader} took over without it`;
-  return { sequence, index: sequence.count, facts: { kind: 'event', sentence }, isQuiet: true };
+  // A deposed leader can make its attempt after the takeover.
+  const later = successor.event > event ? successor : last;
+  const happened = { event: later.event, at: later.at };
+  return { sequence, index: sequence.count, facts: { kind: 'event', sentence }, isQuiet: true, happened };
 }
 
 function localExpiryStep({ expiries, live, sessionOwners }: EventLog, ensemble: Ensemble): NextStep | null {

@@ -83,7 +83,13 @@ export interface FollowedHistory {
   /** The events that sent a message of a request, a watch, an expiry, or a learner's synchronization. */
   readonly sends: { readonly event: number }[];
   /** Each new leader, with the end of the history that it established. */
-  readonly leaders: { readonly event: number; readonly node: number; readonly epoch: number; readonly history: Zxid }[];
+  readonly leaders: {
+    readonly event: number;
+    readonly at: number;
+    readonly node: number;
+    readonly epoch: number;
+    readonly history: Zxid;
+  }[];
 }
 
 /**
@@ -206,13 +212,13 @@ const findWrite = ({ writes }: FollowedHistory, zxid: Zxid | undefined): Followe
 
 function recordNote(history: StepHistory, ensemble: Ensemble, note: EventNote): void {
   const { followed } = history;
-  const { id: event, node } = ensemble.world.record;
+  const { id: event, at, node } = ensemble.world.record;
   // A standalone server takes over from itself when it restarts.
   const isStandalone = ensemble.servers.length === 1;
   if (note.type === 'established') {
-    followed.leaders.push({ event, node, epoch: note.epoch, history: note.history });
+    followed.leaders.push({ event, at, node, epoch: note.epoch, history: note.history });
   } else if (isStandalone && note.type === 'serving' && note.serving) {
-    followed.leaders.push({ event, node, epoch: 0, history: serverView(ensemble, node).lastProcessedZxid });
+    followed.leaders.push({ event, at, node, epoch: 0, history: serverView(ensemble, node).lastProcessedZxid });
   } else if (note.type === 'broadcast') {
     const { txn } = note;
     const sequence = findCall(followed, txn.session, txn.cxid)?.sequence ?? findExpiry(history, txn);

@@ -15,6 +15,8 @@ import type { StoryRow } from './story-rows.ts';
 export interface ResultCause extends CausalStep {
   /** Why the event matters; '' if it speaks for itself. */
   readonly reason: string;
+  /** The session whose expiry it tells. */
+  readonly session?: string;
 }
 
 /** The row that's open as a chart. */
@@ -270,8 +272,10 @@ function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {
 }
 
 /** Whether the row tells the cause. A server's step comes with its first vote, a moment after it left its role. */
-function isToldBy({ quoted }: StoryRow, { event }: ResultCause): boolean {
-  return event === quoted.event || (quoted.facts.kind === 'trigger' && event === quoted.facts.left.event);
+function isToldBy({ quoted }: StoryRow, { event, session }: ResultCause): boolean {
+  const { facts, sequence } = quoted;
+  if (facts.kind === 'session-end' && sequence.topic === 'expiry' && sequence.session === session) return true;
+  return event === quoted.event || (facts.kind === 'trigger' && event === facts.left.event);
 }
 
 /** Returns what a cause adds to its row. The narration of a departure repeats the row, unless it names a timeout. */

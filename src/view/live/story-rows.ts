@@ -9,7 +9,10 @@ import type { Step } from './steps.ts';
 export interface StoryRow extends StepRow {
   /** Stays the same while the row grows. */
   readonly key: string;
-  /** Where it's listed: at the quoted step, or where a process's acts or a server's departure began. */
+  /**
+   * Where it's listed: at the event that the quoted step tells, or where a process's acts or a server's departure
+   * began.
+   */
   readonly event: number;
   readonly at: number;
   /** The step that sums up the row. For a request, that's where it was made. */
@@ -104,7 +107,7 @@ function placeRow(quoted: Step, first: number): Pick<StoryRow, 'event' | 'at'> {
   const { facts } = quoted;
   if (facts.kind === 'process') return { event: first, at: facts.since };
   // A script can react to a server's departure before the picture shows it.
-  return facts.kind === 'trigger' ? facts.left : quoted;
+  return facts.kind === 'trigger' ? facts.left : (quoted.happened ?? quoted);
 }
 
 function findQuotedStep(steps: StepRow['steps'], last: Step): Step {

@@ -49,7 +49,7 @@ export function ResultFigures(props: FiguresProps): ReactElement {
   return (
     <>
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
-      {comparison !== null && <Comparison {...comparison} traffic={result.traffic} />}
+      {comparison !== null && <Comparison {...comparison} traffic={result.traffic} at={result.at} />}
       {rows.length > 0 && (
         <ul className="result-ledger is-plain">
           {rows.map(([label, figure], i) => (
@@ -101,12 +101,17 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
 export const outageUs = (result: FaultResult | null): number =>
   result?.parts.reduce((sum, { durationUs }) => sum + durationUs, 0) ?? 0;
 
-function Comparison({ before, during, traffic }: BeforeAndDuring & Pick<FaultResult, 'traffic'>): ReactElement {
+function Comparison({
+  before,
+  during,
+  traffic,
+  at,
+}: BeforeAndDuring & Pick<FaultResult, 'traffic' | 'at'>): ReactElement {
   return (
     <table className="result-comparison">
       <thead>
         <tr>
-          {[RESULT_TEXT.requests[traffic], RESULT_TEXT.before, RESULT_TEXT.during].map((title) => (
+          {[RESULT_TEXT.requests[traffic], RESULT_TEXT.before, RESULT_TEXT.during(at)].map((title) => (
             <th key={title} scope="col">
               {title}
             </th>

@@ -5,7 +5,6 @@ import { eventsBetween } from '../../../src/simulation/timeline.ts';
 import { isNarrated, needsSubject } from '../../../src/text/narration/narrate.ts';
 import { narrateBriefly } from '../../../src/text/narration/event-lines.ts';
 import { describeExit } from '../../../src/text/narration/exits.ts';
-import type { CausalStep } from '../../../src/view/causes/evidence.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
 import { obstaclesBegunAt } from '../../../src/view/record/fault-spans.ts';
 import { truncateRowText } from '../../../src/view/timeline/event-row.ts';
@@ -262,7 +261,7 @@ function clientEvents({ expiries, live, keyEvents }: EventLog, result: FaultResu
   ];
 }
 
-function describeEvent(session: Session, id: number): CausalStep[] {
+function describeEvent(session: Session, id: number): Omit<ResultCause, 'reason'>[] {
   const names = makeNameLookup(headEnsemble(session));
   const { live, expiries } = activeBranch(session).eventLog;
   const expiry = ofSimulatedClients(expiries).find(({ event }) => event === id);
@@ -270,7 +269,8 @@ function describeEvent(session: Session, id: number): CausalStep[] {
     const [old = null] = live.steps.flatMap(({ event, facts }) =>
       event === id && facts.kind === 'session-end' ? [facts.old] : [],
     );
-    return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted, old) }];
+    const text = expiryText(names.node(expiry.node), expiry.deleted, old);
+    return [{ event: id, at: expiry.at, subject: '', text, session: expiry.session }];
   }
 
   const action = live.faults.actions.find(

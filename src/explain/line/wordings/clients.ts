@@ -115,7 +115,7 @@ export const CLIENT_WORDINGS = {
   served: (f: Connection & { voters: readonly string[] }) =>
     `${f.client} was connected to ${f.server}, which ${f.voters.includes(f.server) ? 'was part of' : 'was observing'} a working quorum (${joinFirstFew(f.voters)})`,
   'served-alone': (f: Connection) =>
-    `${f.client} was connected to ${f.server}, which answers reads by itself until it notices that it has no quorum`,
+    `${f.client} was connected to ${f.server}, which answers reads by itself and wasn't part of a working quorum`,
   'read-only': (f: Connection & { isRead: boolean }) =>
     f.isRead
       ? `${f.client} was connected to ${f.server} in read-only mode, and ${f.server}'s tree may have had an uncommitted write. Only the preset "fixed" refuses such a read, and releases answer it`
