@@ -71,6 +71,12 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('button', { name: /Until s\d led/ }).click();
       await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
 
+      // The chart ends at the cursor, and the leader sends UPTODATE just after it takes office.
+      const lastRow = page.locator('.sequence').getByRole('treeitem').last();
+      await expect.poll(() => lastRow.textContent()).toMatch(/Quorum s1 and s2 synced/);
+      await page.getByRole('button', { name: 'Next step' }).click();
+      await page.getByRole('treeitem', { name: /UPTODATE/ }).waitFor();
+
       // Discovery is the first phase to fold, and going there unfolds it.
       await page.getByRole('treeitem', { name: /^Discovery/ }).click();
       await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();

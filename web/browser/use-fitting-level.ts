@@ -35,6 +35,6 @@ function isOverflowing(element: Element): boolean {
   if (element.scrollWidth > element.clientWidth) return true;
 
   // A touch target may be taller than its row, so `scrollHeight` would be too strict.
-  const bottom = element.lastElementChild?.getBoundingClientRect().bottom ?? 0;
+  const bottom = (element.lastElementChild?.getBoundingClientRect().bottom ?? 0) + element.scrollTop;
   return bottom > element.getBoundingClientRect().bottom + TOLERANCE;
 }
