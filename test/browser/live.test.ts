@@ -19,6 +19,7 @@ import {
   atEvent,
   confirmedWrites,
   cursorOf,
+  eventOf,
   glimpse,
   node,
   play,
@@ -165,6 +166,9 @@ suite('browser', findChromium(), (chromium) => {
 
     const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
     expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
+
+    // Back returns to the address, which follows the run after a delay.
+    await page.waitForURL(new RegExp(`[#&]e=${await eventOf(page)}(?:&|$)`));
     await chooseCardAction(page, 'Hunt from here');
     await page.getByText(/expect this hunt to find nothing/).waitFor();
     expect(await page.getByRole('radio', { name: /^Continue it/ }).isChecked()).toBe(true);

@@ -111,7 +111,9 @@ suite('browser', findChromium(), (chromium) => {
       const dot = page.getByRole('button', { name: /^fault=stop, seed/ });
       const [, seed, outage] = /seed (\d): app outage (.*)/.exec((await dot.getAttribute('aria-label'))!)!;
       await dot.press('Enter');
-      await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
+
+      // This run's wait is short and no request fails, so Metrics doesn't call it an outage.
+      await page.locator('.metrics-sentence', { hasText: `The longest wait for a client was ${outage}` }).waitFor();
       const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
       expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
       expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);

@@ -124,7 +124,10 @@ test('--against is inconclusive for an edit that no run reaches', { tags: ['rele
     folder,
   );
 
-  expect(reached.out).toMatch(/^No violations found\.\nYour change affected 2 of 2 runs \(first at seed 5\)\./);
+  expect(reached.out.split('\n', 2)).toEqual([
+    'No violations found. The original violates an invariant in 2 of 2 runs (first at seed 5), and your change in none.',
+    'Your change affected 2 of 2 runs (first at seed 5).',
+  ]);
 });
 
 test('--against says so if the other checkout has the edit too', { tags: ['release'] }, async () => {
