@@ -67,7 +67,7 @@ test.for([
     const voted = stepUntil(session, ({ stage }) => (tallyVotes(stage)[0]?.votes ?? 0) >= needed);
     const early = findCount(voted.stage)!;
     expect(early.count).toBeLessThan(needed);
-    expect(early.text).toBe(`${needed} votes, ${needed - early.count} not received`);
+    expect(early.text).toBe(`${needed} votes, ${needed - early.count} unseen`);
 
     const received = stepUntil(session, ({ stage }) =>
       stage.election.ballots.some(({ name, candidate, agree }) => name === candidate && agree >= needed),

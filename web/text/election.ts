@@ -45,8 +45,9 @@ export function voteCountText(votes: number, needed: number | null): string {
   return pluralize(votes, 'vote') + (needed === null ? '' : `, ${needed} needed`);
 }
 
+/** It must fit where `voteCountText` does. */
 export const unreceivedVotesText = (votes: number, missing: number): string =>
-  `${pluralize(votes, 'vote')}, ${missing} not received`;
+  `${pluralize(votes, 'vote')}, ${missing} unseen`;
 
 /** What decided a server's latest comparison. A short one leaves out the candidates. */
 export function comparisonTag(comparison: VoteComparison, isShort: boolean): string {
