@@ -80,7 +80,7 @@ test("a hunt that finds nothing doesn't name the rule", async () => {
     '--seeds',
     '1..1',
     '--invariant',
-    'I-EPH',
+    'I-LEAD',
     '--jobs',
     '1',
   );
