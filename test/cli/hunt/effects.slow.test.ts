@@ -90,9 +90,13 @@ test("runs that were saved without counts don't pass for runs without an effect"
   );
 
   expect((await hunt('--merge', folder)).out).not.toMatch(/consulted|Inconclusive/);
-  expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain(
-    'none of the 1 counted run.',
-  );
+
+  const later = newFolder();
+  await hunt('--bug', 'ZOOKEEPER-3701', '--seeds', '3..3', '--strategy', 'varied', '--out', later);
+  expect((await hunt('--merge', folder, later)).out).toContain('none of the 1 counted run.');
+
+  const resumed = await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume');
+  expect(resumed.out).toContain('none of 3 runs.');
 });
 
 test('the closing line gives the whole time', { tags: ['release'] }, async () => {
