@@ -264,7 +264,7 @@ test('the terminal and Story tell the caught packet, and Why? blames it', async 
   playTo(session, 2e6);
 
   expect(story).toContain(sentence);
-  expect(why).toContain(`s1 hadn't found the leader yet, after the network had held ${packet}`);
+  expect(why).toContain(`bob's new session was held up, because the network had held ${packet}`);
   expect(activeBranch(session).eventLog.live.steps.map(({ facts }) => facts)).toContainEqual({
     kind: 'event',
     sentence,
