@@ -113,7 +113,7 @@ suite('browser', findChromium(), (chromium) => {
     await row('ZOOKEEPER-4643').waitFor({ state: 'detached' });
     await page.getByLabel(BUGS_PAGE_TEXT.release, { exact: true }).selectOption('3.8.0');
     await page.getByRole('radio', { name: /^Security/ }).click();
-    await expect.poll(() => page.getByRole('row').count()).toBe(4);
+    await expect.poll(() => page.getByRole('row').count()).toBe(6);
     expect(await accessibilityViolations(page, '.bugs-page')).toEqual([]);
     await page.getByLabel(BUGS_PAGE_TEXT.search).fill('4643');
     await button(page, BUGS_PAGE_TEXT.clear).click();
