@@ -163,7 +163,6 @@ test.for([
 
 test('help lists every strategy, and names the default one', async () => {
   const help = (await zablab(['hunt', '--help'])).out.replaceAll(/\s+/g, ' ');
-  expect(help).toContain(
-    `${HUNT_STRATEGIES.slice(0, -1).join(', ')}, or ${HUNT_STRATEGIES.at(-1)} (default: ${DEFAULT_STRATEGY})`,
-  );
+  const list = `${HUNT_STRATEGIES.slice(0, -1).join(', ')}, or ${HUNT_STRATEGIES.at(-1)}`;
+  expect(help).toContain(`${list}; some skip I-WORK, I-TIME, and I-STUCK (default: ${DEFAULT_STRATEGY})`);
 });
