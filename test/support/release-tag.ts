@@ -13,5 +13,5 @@ export function defineReleaseTag(mode: string) {
 
 /** Whether a test file may use the tag. Some files do work while they load, so the others aren't loaded at all. */
 export function mentionsReleaseTag(path: string): boolean {
-  return /\btags: .*'release'/.test(readFileSync(path, 'utf8'));
+  return /\btags\b/.test(readFileSync(path, 'utf8'));
 }
